@@ -67,7 +67,8 @@ public final class StatusActivityImpl implements StatusActivity {
             return null;
         }
         RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
-        OrderSigner signer = verifier.signerOf(key.scope(), String.valueOf(order.signature()), any -> any.status(order));
+        OrderSigner signer =
+                verifier.signerOf(key.scope(), String.valueOf(order.signature()), any -> any.status(order));
         return signer == null ? null : new Asker(key, signer);
     }
 }

@@ -222,7 +222,9 @@ class BatchRunTest {
                 shop.store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 5_000L, "TWD", 1L))));
         long id = shop.checked(ANN, tickets(3));
         assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", 500L));
-        assertThat(shop.reports.preview(id).dailyLimitLeft()).as("without a limit").isEmpty();
+        assertThat(shop.reports.preview(id).dailyLimitLeft())
+                .as("without a limit")
+                .isEmpty();
 
         // Tomorrow too, in case midnight passes.
         shop.store.asOwner("INSERT INTO daily_totals (scope, currency, utc_day, accepted_minor) VALUES"

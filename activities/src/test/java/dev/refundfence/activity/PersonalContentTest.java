@@ -113,11 +113,13 @@ class PersonalContentTest {
         new Reviews(store.transactions).dismissOrphans(List.of(observation("NULL")), "ann", NAME);
         batches.batches.cancel(batches.checked(ANN, List.of(line("cancelled", "no-such-payment"))), ANN, NAME);
         batches.runWithoutSends();
-        store.rows.execute("INSERT INTO settlement_explanations (provider, provider_account, provider_refund_id, difference,"
-                + " digest, explained_by, reason, at) VALUES ('ledger', 'default', 're_1', 'unknown', '', 'ann', '"
-                + NAME + "', UTC_TIMESTAMP(6))");
+        store.rows.execute(
+                "INSERT INTO settlement_explanations (provider, provider_account, provider_refund_id, difference,"
+                        + " digest, explained_by, reason, at) VALUES ('ledger', 'default', 're_1', 'unknown', '', 'ann', '"
+                        + NAME + "', UTC_TIMESTAMP(6))");
 
-        assertThat(new PersonalContent(store.transactions, Duration.ofDays(1)).expireNext()).isZero();
+        assertThat(new PersonalContent(store.transactions, Duration.ofDays(1)).expireNext())
+                .isZero();
         assertThat(columnsWithTheName()).contains("batches.note", "settlement_explanations.reason");
 
         assertThat(content.expireNext()).isPositive();
@@ -213,10 +215,12 @@ class PersonalContentTest {
 
     @Test
     void unexplained_orphans_are_kept_and_do_not_stop_the_expiry_of_younger_rows() {
-        store.rows.execute("INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, outcome, verified,"
-                + " payload, received_at) WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < "
-                + RollingScan.WINDOW + ") SELECT 'ledger', 'default', n, 'event', 'unknown', FALSE, 'orphan', UTC_TIMESTAMP(6)"
-                + " FROM number");
+        store.rows.execute(
+                "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, outcome, verified,"
+                        + " payload, received_at) WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < "
+                        + RollingScan.WINDOW
+                        + ") SELECT 'ledger', 'default', n, 'event', 'unknown', FALSE, 'orphan', UTC_TIMESTAMP(6)"
+                        + " FROM number");
         paid();
 
         content.expireNext();
@@ -224,7 +228,9 @@ class PersonalContentTest {
         content.expireNext();
 
         assertThat(columnsWithTheName()).isEmpty();
-        assertThat(columns().get("provider_observations.payload")).filteredOn("orphan"::equals).hasSize(RollingScan.WINDOW);
+        assertThat(columns().get("provider_observations.payload"))
+                .filteredOn("orphan"::equals)
+                .hasSize(RollingScan.WINDOW);
     }
 
     private void assertIsKept(String payment) {
@@ -249,7 +255,8 @@ class PersonalContentTest {
         RefundRequest paid = paid();
         long job = store.rows.jobId(paid.key());
         observation("" + job);
-        store.rows.execute("INSERT INTO observation_matches VALUES (" + observation("NULL") + ", " + job + ", UTC_TIMESTAMP(6))");
+        store.rows.execute(
+                "INSERT INTO observation_matches VALUES (" + observation("NULL") + ", " + job + ", UTC_TIMESTAMP(6))");
 
         long reviewed = desk.inReview();
         desk.apply(new Proposal(
@@ -264,7 +271,10 @@ class PersonalContentTest {
 
         String refundedOutside = store.payment();
         var outside = new ReportedRefund(
-                "outside-1", List.of("debit-" + refundedOutside), new Money(500, "EUR"), ReportedRefund.Status.SUCCEEDED);
+                "outside-1",
+                List.of("debit-" + refundedOutside),
+                new Money(500, "EUR"),
+                ReportedRefund.Status.SUCCEEDED);
         new EvidenceInbox(store.transactions)
                 .store(
                         Reports.webhooks(LEDGER, ACCOUNT, true),
@@ -278,11 +288,19 @@ class PersonalContentTest {
         String transferred = store.payment();
         store.resolutions.reject(
                 desk.waiting(desk.proposal(
-                        transferred, Resolution.RECORD_TRANSFER, new Proposal.Details(null, 700L, null, null, null, null))),
+                        transferred,
+                        Resolution.RECORD_TRANSFER,
+                        new Proposal.Details(null, 700L, null, null, null, null))),
                 NAME,
                 "bob");
 
-        return List.of(inBatch, paid.paymentId(), desk.paymentOf(reviewed), rejected.paymentId(), refundedOutside, transferred);
+        return List.of(
+                inBatch,
+                paid.paymentId(),
+                desk.paymentOf(reviewed),
+                rejected.paymentId(),
+                refundedOutside,
+                transferred);
     }
 
     /** A refund of 15.00 EUR that has succeeded, with the name in its request and in the provider's reply. */
@@ -290,7 +308,11 @@ class PersonalContentTest {
         RefundRequest request = request(store.payment(), 1_500);
         Fence fence = sending(request);
         store.calls.store(new CallResult(
-                request.key(), fence, NextAction.SEND, StoreFixture.succeeded(fence), new Reply("200", request.amount(), NAME)));
+                request.key(),
+                fence,
+                NextAction.SEND,
+                StoreFixture.succeeded(fence),
+                new Reply("200", request.amount(), NAME)));
         store.writes.write(fence);
         return request;
     }
@@ -305,7 +327,9 @@ class PersonalContentTest {
     }
 
     private Fence sending(RefundRequest request) {
-        Fence fence = store.claimed(((AcceptAnswer.Accepted) store.acceptances.accept(request)).refund().jobId());
+        Fence fence = store.claimed(((AcceptAnswer.Accepted) store.acceptances.accept(request))
+                .refund()
+                .jobId());
         store.calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "reason=" + NAME);
         return fence;
     }

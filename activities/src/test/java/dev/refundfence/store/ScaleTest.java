@@ -1,6 +1,5 @@
 package dev.refundfence.store;
 
-import dev.refundfence.store.operations.PersonalContent;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +18,7 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.BacklogCounts;
+import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.store.outbox.Outbox;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.AuditLog;

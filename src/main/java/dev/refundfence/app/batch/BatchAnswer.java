@@ -59,7 +59,10 @@ public record BatchAnswer(
      * @param dailyLimitLeftMinor By currency, what the caller could still refund today if the batch started now. A negative amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the start.
      */
     public record BatchPreview(
-            List<BatchTotal> totals, Map<String, Integer> verdicts, long seconds, Map<String, Long> dailyLimitLeftMinor) {
+            List<BatchTotal> totals,
+            Map<String, Integer> verdicts,
+            long seconds,
+            Map<String, Long> dailyLimitLeftMinor) {
         static BatchPreview of(BatchReports.Preview preview) {
             return new BatchPreview(
                     preview.totals().stream().map(BatchTotal::of).toList(),

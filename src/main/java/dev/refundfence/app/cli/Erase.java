@@ -11,7 +11,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "erase",
         mixinStandardHelpOptions = true,
-        description = "Erases a payment's personal content for good. Amounts, ids and keys stay. Needs the role approver.")
+        description =
+                "Erases a payment's personal content for good. Amounts, ids and keys stay. Needs the role approver.")
 final class Erase extends PrintingCommand {
 
     @Parameters(paramLabel = "PAYMENT", description = "The caller's id of the payment.")
@@ -26,7 +27,12 @@ final class Erase extends PrintingCommand {
     @Override
     public Integer call() {
         JsonNode answer = OperatorClient.ofEnvironment()
-                .post("/payments/" + Call.part(scope) + "/" + Call.part(paymentId) + "/erase", Map.of("reason", reason));
-        return print(answer, () -> out().println("  rows erased: " + answer.path("erased_rows").asInt()));
+                .post(
+                        "/payments/" + Call.part(scope) + "/" + Call.part(paymentId) + "/erase",
+                        Map.of("reason", reason));
+        return print(
+                answer,
+                () -> out().println(
+                                "  rows erased: " + answer.path("erased_rows").asInt()));
     }
 }

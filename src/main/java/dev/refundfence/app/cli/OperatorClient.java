@@ -53,8 +53,8 @@ final class OperatorClient {
 
     private JsonNode send(String method, String path, Map<String, Object> body) {
         return connection
-                .sendExpectingSuccess(new Call(
-                        method, BASE_PATH + path, JsonMapper.shared().writeValueAsString(body)))
+                .sendExpectingSuccess(
+                        new Call(method, BASE_PATH + path, JsonMapper.shared().writeValueAsString(body)))
                 .json();
     }
 }

@@ -140,8 +140,8 @@ final class Submit implements Callable<Integer> {
         // A refusal of the login that comes while a large body is being sent would be lost.
         api.get("?limit=1");
         byte[] sha256 = input.sha256();
-        Call call = new Call(
-                "POST", api.path() + "?name=" + Call.part(input.name()) + Call.parameter("scope", scope), "");
+        Call call =
+                new Call("POST", api.path() + "?name=" + Call.part(input.name()) + Call.parameter("scope", scope), "");
         Reply reply;
         try (Bar bar = new Bar("uploading bytes", input.size())) {
             reply = api.connection()
@@ -264,8 +264,8 @@ final class Submit implements Callable<Integer> {
     private JsonNode start(Api api, JsonNode batch) {
         String body = JsonMapper.shared()
                 .writeValueAsString(Map.of("digest", batch.path("digest").asString()));
-        Reply reply = answered(
-                api.connection().send(new Call("POST", api.path() + "/" + batch.path("id") + "/start", body)));
+        Reply reply =
+                answered(api.connection().send(new Call("POST", api.path() + "/" + batch.path("id") + "/start", body)));
         if (NEEDS_ANOTHER_APPROVER.contains(reply.code())) {
             print(awaitsApproval(batch));
             return batch;

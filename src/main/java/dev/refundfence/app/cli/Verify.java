@@ -50,8 +50,7 @@ final class Verify extends PrintingCommand {
             differences.forEach(found -> out.println(Cells.clean(found.where() + ": " + found.what() + " is "
                     + found.stored() + ", recomputed " + found.recomputed())));
             out.println(differences.isEmpty() ? "our records are consistent" : "differences: " + differences.size());
-            out.println("open cases: " + findings.openCases()
-                    + (findings.openCases() == 0 ? "" : "; see the desk"));
+            out.println("open cases: " + findings.openCases() + (findings.openCases() == 0 ? "" : "; see the desk"));
             if (!findings.webhookGaps().isEmpty()) {
                 out.println("our records may be incomplete: a failover may have lost webhooks of "
                         + String.join(", ", findings.webhookGaps()) + "; see ./refunds webhook-gap");

@@ -174,8 +174,7 @@ class ApprovalController {
 
     @PostMapping(LIST + "/approve")
     String approve(HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
-        return decide(
-                form, true, user, redirect, seen -> service.approve(seen.proposal(), seen.effect(), user.name()));
+        return decide(form, true, user, redirect, seen -> service.approve(seen.proposal(), seen.effect(), user.name()));
     }
 
     @PostMapping(LIST + "/reject")
@@ -194,7 +193,8 @@ class ApprovalController {
         String[] chosen = Objects.requireNonNullElse(
                 form.getParameterValues(form.getParameter("all") == null ? "refund" : "listed"), new String[0]);
         if (chosen.length == 0 || chosen.length > PAGE) {
-            Notice.refused(redirect, message(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE));
+            Notice.refused(
+                    redirect, message(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE));
             return "redirect:" + LIST;
         }
         List<Message> refusals = new ArrayList<>();

@@ -45,7 +45,8 @@ class BatchFileController {
 
     @GetMapping("/desk/batches/new")
     String form(Model model) {
-        model.addAttribute("scopes", scopes.stream().filter(VisibleCallers::include).toList());
+        model.addAttribute(
+                "scopes", scopes.stream().filter(VisibleCallers::include).toList());
         return "batch-upload";
     }
 
@@ -68,7 +69,8 @@ class BatchFileController {
             }
             return BatchPagesController.back(uploaded.batch().id());
         } catch (RefusedFileException refused) {
-            Message why = new Message(Message.gist(refused.code().word()), Message.sentence(String.valueOf(refused.getMessage())));
+            Message why = new Message(
+                    Message.gist(refused.code().word()), Message.sentence(String.valueOf(refused.getMessage())));
             model.addAttribute("scope", scope)
                     .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.after(message("batch_upload.refused"))));
             return form(model);

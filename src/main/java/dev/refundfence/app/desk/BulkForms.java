@@ -77,7 +77,11 @@ final class BulkForms {
 
         /** Lists the first rows, as many as fit. */
         BulkForm(String kind, List<Row> rows, List<Choice> choices) {
-            this(kind, fitting(rows), choices, rows.size() == MOST_ROWS || fitting(rows).size() < rows.size());
+            this(
+                    kind,
+                    fitting(rows),
+                    choices,
+                    rows.size() == MOST_ROWS || fitting(rows).size() < rows.size());
         }
 
         private static List<Row> fitting(List<Row> rows) {
@@ -97,7 +101,9 @@ final class BulkForms {
 
         /** Of all rows, selected or not. */
         public String sums(CurrentUser user) {
-            return user.sums(rows.stream().flatMap(row -> Stream.ofNullable(row.amount())).toList());
+            return user.sums(rows.stream()
+                    .flatMap(row -> Stream.ofNullable(row.amount()))
+                    .toList());
         }
 
         /** False if no row can be ticked. */
@@ -157,7 +163,8 @@ final class BulkForms {
 
     private List<Row> returns(CurrentUser user) {
         return items(WaitingRefunds.RETURNED).stream()
-                .map(item -> row("" + item.id(), item, item.scope() + " · " + Labels.provider(item.provider()), "", user))
+                .map(item ->
+                        row("" + item.id(), item, item.scope() + " · " + Labels.provider(item.provider()), "", user))
                 .toList();
     }
 
@@ -186,8 +193,8 @@ final class BulkForms {
         }
         Map<Subject, Standing> standings = new HashMap<>();
         items(cause, batch)
-                .forEach(item ->
-                        standings.put(item.subject(), views.standing(RefundViews.key(item.scope(), Labels.name(item)))));
+                .forEach(item -> standings.put(
+                        item.subject(), views.standing(RefundViews.key(item.scope(), Labels.name(item)))));
         // Read again, so that no row is bound to newer facts than it shows.
         List<OpenReview> items = items(cause, batch).stream()
                 .filter(item -> standings.containsKey(item.subject()))
@@ -226,7 +233,11 @@ final class BulkForms {
                     "many.proposal",
                     message("cause." + item.reason()),
                     message("choice." + proposal.resolution()),
-                    message("effect." + proposal.effectKind(), user.money(Objects.requireNonNull(proposal.effectMinor()), Objects.requireNonNull(proposal.effectCurrency()))),
+                    message(
+                            "effect." + proposal.effectKind(),
+                            user.money(
+                                    Objects.requireNonNull(proposal.effectMinor()),
+                                    Objects.requireNonNull(proposal.effectCurrency()))),
                     proposal.providerRefundId() == null ? "" : ", " + proposal.providerRefundId(),
                     proposal.proposedBy(),
                     proposal.reason(),

@@ -82,7 +82,10 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
 
     /** No sum overflows, although a provider may report any amount. */
     <T> String sums(List<T> items, Function<T, String> currency, Function<T, BigInteger> minor) {
-        return items.stream().collect(Collectors.toMap(currency, minor, BigInteger::add, TreeMap::new)).entrySet().stream()
+        return items.stream()
+                .collect(Collectors.toMap(currency, minor, BigInteger::add, TreeMap::new))
+                .entrySet()
+                .stream()
                 .map(sum -> sum(sum.getValue(), sum.getKey()))
                 .collect(Collectors.joining(" + "));
     }

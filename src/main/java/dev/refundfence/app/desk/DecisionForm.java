@@ -78,11 +78,14 @@ record DecisionForm(
         boolean books = chosen == Resolution.CONFIRM_SUCCEEDED;
         String otherCurrency = books && !currency.isEmpty() ? currency : null;
         Long minor = switch (chosen) {
-            case CONFIRM_SUCCEEDED, RECORD_TRANSFER -> TypedAmount.minor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
+            case CONFIRM_SUCCEEDED, RECORD_TRANSFER ->
+                TypedAmount.minor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
             case CLOSE_DISPUTE -> lost.isEmpty() ? null : TypedAmount.minor(lost, paymentCurrency);
             default -> null;
         };
-        boolean namesOutflow = chosen == Resolution.ALREADY_PAID || chosen == Resolution.CONFIRM_OUTFLOW || chosen == Resolution.DISMISS_OUTFLOW;
+        boolean namesOutflow = chosen == Resolution.ALREADY_PAID
+                || chosen == Resolution.CONFIRM_OUTFLOW
+                || chosen == Resolution.DISMISS_OUTFLOW;
         return new ResolutionBody(
                 resolution,
                 version,

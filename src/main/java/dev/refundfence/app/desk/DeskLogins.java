@@ -158,7 +158,8 @@ final class DeskLogins {
     private void signOnAccepted(HttpServletRequest request, HttpServletResponse response, Authentication account)
             throws IOException {
         OAuth2AuthorizedClient client = clients.loadAuthorizedClient(SingleSignOn.REGISTRATION, account, request);
-        String next = LoginController.ownPage(String.valueOf(request.getSession().getAttribute(NEXT)));
+        String next =
+                LoginController.ownPage(String.valueOf(request.getSession().getAttribute(NEXT)));
         // Before any refusal, so that the tokens of a refused login are never stored.
         request.getSession().invalidate();
         Grant grant =
@@ -242,7 +243,9 @@ final class DeskLogins {
             if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
                 throw refused;
             }
-            LOG.warn("a session of the single sign-on ends: {}", refused.problem().detail());
+            LOG.warn(
+                    "a session of the single sign-on ends: {}",
+                    refused.problem().detail());
             return null;
         }
     }

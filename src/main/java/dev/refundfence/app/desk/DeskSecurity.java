@@ -214,7 +214,8 @@ class DeskSecurity {
         Login operator = logins.operator(request);
         if (operator != null) {
             request.setAttribute(
-                    CurrentUser.ATTRIBUTE, new CurrentUser(operator.name(), operator.roles(), zone(request), Instant.now()));
+                    CurrentUser.ATTRIBUTE,
+                    new CurrentUser(operator.name(), operator.roles(), zone(request), Instant.now()));
             SecurityContextHolder.setContext(new SecurityContextImpl(operator.toAuthentication()));
         }
         if (admitBody(request, (HttpServletResponse) response)) {

@@ -92,7 +92,8 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         // The setting is empty only if nobody can log in.
         String secret = properties.desk().sessionKey();
         byte[] key = Sha256.digest((secret.isEmpty() ? UUID.randomUUID().toString() : secret).getBytes(UTF_8));
-        cipher = AesGcmBytesEncryptor.withSecretKey(new SecretKeySpec(key, "AES")).build();
+        cipher = AesGcmBytesEncryptor.withSecretKey(new SecretKeySpec(key, "AES"))
+                .build();
         var connections = new LazyConnectionDataSourceProxy(pools.writes());
         connections.setReadOnlyDataSource(pools.reads());
         connections.setDefaultAutoCommit(false);
@@ -126,7 +127,9 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         // An error page needs its style sheet while the database is down.
         return DeskSecurity.isStatic(request)
                 ? List.of()
-                : DeskCookie.SESSION.all(request).stream().flatMap(this::sessionId).toList();
+                : DeskCookie.SESSION.all(request).stream()
+                        .flatMap(this::sessionId)
+                        .toList();
     }
 
     private Stream<String> sessionId(String cookie) {

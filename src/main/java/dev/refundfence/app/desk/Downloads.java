@@ -58,6 +58,9 @@ class Downloads {
 
     /** In major units, with a decimal point; null stays null. */
     static @Nullable String amount(@Nullable Money amount) {
-        return amount == null ? null : BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency())).toPlainString();
+        return amount == null
+                ? null
+                : BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
+                        .toPlainString();
     }
 }

@@ -82,7 +82,11 @@ class InboxController {
                 .addAttribute("groups", groups)
                 .addAttribute("alerts", alerts)
                 .addAttribute("lowBalances", lowBalances)
-                .addAttribute("batches", batches.open(MOST_BATCHES).stream().filter(InboxController::waits).toList())
+                .addAttribute(
+                        "batches",
+                        batches.open(MOST_BATCHES).stream()
+                                .filter(InboxController::waits)
+                                .toList())
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)

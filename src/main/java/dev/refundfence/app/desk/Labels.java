@@ -102,7 +102,10 @@ final class Labels {
 
     /** The stored state of money that the provider has accepted and not paid yet is "confirmed", which would read as "paid". */
     public static String state(Outflow outflow) {
-        return message(outflow.isConfirmed() && outflow.isPending() ? "state.pending" : "state." + outflow.state().word());
+        return message(
+                outflow.isConfirmed() && outflow.isPending()
+                        ? "state.pending"
+                        : "state." + outflow.state().word());
     }
 
     /** {@code 5 refunds wait for €225.00}. {@code isCapped}: whether the count stops at {@link WaitingRefunds#MOST}. */

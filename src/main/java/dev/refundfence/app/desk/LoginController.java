@@ -22,7 +22,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class LoginController {
 
-
     private final RefundsProperties properties;
 
     LoginController(RefundsProperties properties) {

@@ -124,7 +124,8 @@ class ManyController {
     }
 
     @PostMapping("/desk/many/decide")
-    ModelAndView decide(@RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
+    ModelAndView decide(
+            @RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
         Form form = Form.of(cause, fields);
         return orAgain(form, user, () -> {
             List<MatchResult> refunds = form.read(REFUND);
@@ -162,8 +163,7 @@ class ManyController {
                                     proposal.operationKey(),
                                     message("common.about_payment", String.valueOf(proposal.paymentId()))),
                             user,
-                            () -> service.approve(
-                                    proposal.id(), effects.getOrDefault(proposal.id(), ""), user.name())))
+                            () -> service.approve(proposal.id(), effects.getOrDefault(proposal.id(), ""), user.name())))
                     .toList());
         });
     }
@@ -208,7 +208,8 @@ class ManyController {
             ReviewService.Outcome outcome = decision.get();
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
             boolean waits = !outcome.status().equals("applied");
-            return new Result(scope, key, true, waits, Message.of(waits ? message("many.waits") : message("many.applied")));
+            return new Result(
+                    scope, key, true, waits, Message.of(waits ? message("many.waits") : message("many.applied")));
         } catch (ProblemException refused) {
             return new Result(scope, key, false, false, Message.refusal(refused, user));
         }

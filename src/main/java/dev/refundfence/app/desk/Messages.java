@@ -29,7 +29,8 @@ final class Messages extends ResourceBundleMessageSource {
 
     /** The message of the first key that has one. */
     static String firstOf(String... keys) {
-        return SOURCE.getMessage(new DefaultMessageSourceResolvable(keys), Language.current().locale());
+        return SOURCE.getMessage(
+                new DefaultMessageSourceResolvable(keys), Language.current().locale());
     }
 
     static boolean exists(String key) {

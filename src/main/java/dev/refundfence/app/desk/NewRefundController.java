@@ -1,11 +1,11 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.http.ProblemException;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.RefundRequestService.Line;
 import dev.refundfence.app.operator.RefundRequestService.LineResult;
+import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.RefundDetails;
@@ -114,7 +114,8 @@ class NewRefundController {
         }
         if (step.equals("send")) {
             Notice.done(
-                    redirect, result.status().equals("accepted") ? message("ask.recorded") : message("ask.recorded_before"));
+                    redirect,
+                    result.status().equals("accepted") ? message("ask.recorded") : message("ask.recorded_before"));
             return "redirect:" + user.link(line.scope(), line.operationKey());
         }
         return preview(form, line, stored, model);
@@ -146,7 +147,10 @@ class NewRefundController {
     /** The refund that this form has made already, or whose refusal is stored; null if none. */
     private RefundDetails.@Nullable Refund sent(Form form) {
         return search
-                .page(new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null, Ids.ANY), null, EARLIER_REFUNDS)
+                .page(
+                        new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null, Ids.ANY),
+                        null,
+                        EARLIER_REFUNDS)
                 .items()
                 .stream()
                 .map(Ordered::refund)

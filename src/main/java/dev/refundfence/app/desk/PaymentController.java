@@ -96,7 +96,8 @@ class PaymentController {
         }
     }
 
-    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, CurrentUser user) {
+    private ModelAndView page(
+            Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, CurrentUser user) {
         // First, so that a decision is never bound to newer facts than the page shows.
         Standing standing = resolutions.standing(payment);
         if (standing == null) {

@@ -62,7 +62,8 @@ class PaymentLookUpController {
     }
 
     @PostMapping(PATH)
-    String lookUp(@RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
+    String lookUp(
+            @RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
         if (!properties.clients().containsKey(form.scope()) || !registrations.canLookUp(form.provider())) {
             return refuse(form, Message.of(message("look_up.choose")), model);
@@ -86,7 +87,8 @@ class PaymentLookUpController {
 
     private static String open(Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
         String scope = payment.scope().value();
-        Notice.done(redirect, message(message, scope, Labels.provider(payment.at().provider())));
+        Notice.done(
+                redirect, message(message, scope, Labels.provider(payment.at().provider())));
         return "redirect:" + user.paymentLink(scope, payment.paymentId());
     }
 
@@ -100,10 +102,13 @@ class PaymentLookUpController {
                 providers.names().stream().sorted().collect(Collectors.partitioningBy(registrations::canLookUp));
         model.addAttribute("form", form)
                 .addAttribute("readable", canBeAsked.get(true))
+                .addAttribute("unreadable", Labels.providers(canBeAsked.getOrDefault(false, List.of())))
                 .addAttribute(
-                        "unreadable",
-                        Labels.providers(canBeAsked.getOrDefault(false, List.of())))
-                .addAttribute("scopes", properties.clients().keySet().stream().filter(VisibleCallers::include).sorted().toList());
+                        "scopes",
+                        properties.clients().keySet().stream()
+                                .filter(VisibleCallers::include)
+                                .sorted()
+                                .toList());
         return "look-up";
     }
 }

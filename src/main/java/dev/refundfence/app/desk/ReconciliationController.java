@@ -113,7 +113,8 @@ class ReconciliationController {
                     Message.sentence(lines.getFirst().replaceFirst(":$", "")));
             model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why))
                     .addAttribute(
-                            "faults", lines.stream().skip(1).map(Message::sentence).toList())
+                            "faults",
+                            lines.stream().skip(1).map(Message::sentence).toList())
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
                     .addAttribute("doubtful", refused.problem().code().equals(OperatorProblem.FILE_DOUBTFUL.word()));

@@ -60,7 +60,8 @@ class RefundPageController {
     }
 
     @GetMapping("/desk/refund/news")
-    ModelAndView news(@RequestParam String scope, @RequestParam String key, @RequestParam Instant seen, CurrentUser user) {
+    ModelAndView news(
+            @RequestParam String scope, @RequestParam String key, @RequestParam Instant seen, CurrentUser user) {
         boolean changed = !views.read(scope, key, user).after(seen).isEmpty();
         return news(changed, message("refund.changed"), user.link(scope, key) + "&seen=" + seen);
     }
@@ -78,6 +79,7 @@ class RefundPageController {
         String ui = properties.desk().temporalUi().replaceFirst("/$", "");
         return ui.isEmpty()
                 ? null
-                : ui + "/namespaces/" + CurrentUser.encode(namespace) + "/workflows/" + CurrentUser.encode(WorkflowIds.of(key));
+                : ui + "/namespaces/" + CurrentUser.encode(namespace) + "/workflows/"
+                        + CurrentUser.encode(WorkflowIds.of(key));
     }
 }

@@ -82,8 +82,8 @@ enum RefundStatus implements Worded {
         if (view.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || view.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
             return IN_REVIEW_UNKNOWN;
         }
-        boolean differs = view.hasOpenCase(CaseReason.BOOKING_DIFFERS)
-                || view.hasOpenCase(CaseReason.SUCCEEDED_AFTER_FAILED);
+        boolean differs =
+                view.hasOpenCase(CaseReason.BOOKING_DIFFERS) || view.hasOpenCase(CaseReason.SUCCEEDED_AFTER_FAILED);
         return differs && view.isPaidByProvider() ? REPORTED_PAID : recorded;
     }
 

@@ -45,11 +45,17 @@ record RefundSummary(RefundStatus status, String where, String when, String next
         String reference = view.refund().bankReference();
         return switch (status) {
             case SCHEDULED ->
-                future("summary.send_expected", view.place() == null ? due : view.place().expectedSendAt(), user);
+                future(
+                        "summary.send_expected",
+                        view.place() == null ? due : view.place().expectedSendAt(),
+                        user);
             case DELAYED -> future("summary.next_try", due, user);
             case PENDING, OUTCOME_UNKNOWN -> future("summary.next_check", due, user);
             case AWAITING_BANK_DETAILS ->
-                future("summary.deadline", Objects.requireNonNull(view.bankDetailsWait()).until(), user);
+                future(
+                        "summary.deadline",
+                        Objects.requireNonNull(view.bankDetailsWait()).until(),
+                        user);
             // The refund's own times may be those of the declaration, so only its outflow has the date.
             case REFUNDED_EARLIER ->
                 view.standing().outflows().stream()

@@ -240,7 +240,8 @@ record RefundView(
     /** Whether the provider has accepted this refund and not finished it. */
     boolean isPending() {
         // At a provider without keys, a look-up says "pending" of anybody's refund of the payment.
-        boolean isOurs = refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
+        boolean isOurs =
+                refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
         return confirmedByProvider().anyMatch(Outflow::isPending)
                 || (isOurs && pendingReply().isPresent());
     }
@@ -248,7 +249,10 @@ record RefundView(
     /** Null unless the provider's newest reply says that it waits for them. */
     @Nullable
     BankDetailsWait bankDetailsWait() {
-        return pendingReply().map(Observation::detail).map(BankDetailsWait::from).orElse(null);
+        return pendingReply()
+                .map(Observation::detail)
+                .map(BankDetailsWait::from)
+                .orElse(null);
     }
 
     // A webhook may be older than it seems, and a call that failed says nothing new.

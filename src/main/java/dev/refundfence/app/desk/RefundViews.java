@@ -76,9 +76,7 @@ final class RefundViews {
         Background background = background(key);
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.others(
-                details,
-                refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MOST_OTHERS),
-                user);
+                details, refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MOST_OTHERS), user);
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new RefundView(
                 details,

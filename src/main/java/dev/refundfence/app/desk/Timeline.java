@@ -144,7 +144,9 @@ final class Timeline {
     private void answer(Observation seen, boolean withPayload) {
         Long total = totalRead(seen);
         String outcome = total != null && Messages.exists("total." + seen.outcome())
-                ? message("total." + seen.outcome(), user.money(total, details.refund().currency()))
+                ? message(
+                        "total." + seen.outcome(),
+                        user.money(total, details.refund().currency()))
                 : message("outcome." + seen.outcome());
         String title = switch (seen.kind()) {
             case "event" -> message("timeline.message", provider, outcome);
@@ -160,7 +162,7 @@ final class Timeline {
         String amount = seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency())
                 ? user.money(seen.amountMinor(), seen.currency())
                 : null;
-        
+
         // The title of a look-up by the total says it all, and its id may be only what a booking would use.
         String detail = total == null ? join(" · ", amount, seen.providerRefundId()) : "";
         String payload = withPayload ? StringUtils.truncate(seen.payload(), LONGEST_PAYLOAD) : null;
@@ -234,7 +236,8 @@ final class Timeline {
         switch (change.cause()) {
             case "completed", "confirm_succeeded" -> add(change.at(), "good", message("change.completed"), null);
             case "confirm_nothing_moved" -> add(change.at(), "bad", message("change.failed"), null);
-            case "refused", "failed" -> add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failure(reason)));
+            case "refused", "failed" ->
+                add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failure(reason)));
             case "returned" -> add(change.at(), "bad", message(title), null);
             case "review" -> add(change.at(), "warn", message(title), message("cause." + change.reviewReason()));
             case "cancelled" -> {

@@ -1,6 +1,5 @@
 package dev.refundfence.app.dispatch;
 
-import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
@@ -11,6 +10,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.OrphanMatcher;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LowBalances;
+import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundQueries;

@@ -43,7 +43,9 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder a
         int millis = (int) TIMEOUT.toMillis();
         // This source limits how often a stranger's unknown key id makes it ask the issuer.
         JWKSource<SecurityContext> keys = JWKSourceBuilder.<SecurityContext>create(
-                        URI.create(String.valueOf(registration.getProviderDetails().getJwkSetUri())).toURL(),
+                        URI.create(String.valueOf(
+                                        registration.getProviderDetails().getJwkSetUri()))
+                                .toURL(),
                         new DefaultResourceRetriever(millis, millis, LARGEST_KEY_SET))
                 .build();
         return new Issuer(

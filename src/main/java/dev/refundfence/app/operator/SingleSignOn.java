@@ -126,11 +126,10 @@ public final class SingleSignOn {
 
     /** Points {@code oauth2Login} at the issuer. It also needs a bean that returns {@link #idTokens}. */
     public void configure(OAuth2LoginConfigurer<HttpSecurity> login) {
-        ClientRegistrationRepository registrations =
-                id -> id.equals(REGISTRATION) ? issuer().registration() : null;
+        ClientRegistrationRepository registrations = id -> id.equals(REGISTRATION) ? issuer().registration() : null;
         var resolver = new DefaultOAuth2AuthorizationRequestResolver(registrations, AUTHORIZATION);
-        resolver.setAuthorizationRequestCustomizer(
-                request -> request.additionalParameters(all -> settings.authorizationParameters().stream()
+        resolver.setAuthorizationRequestCustomizer(request ->
+                request.additionalParameters(all -> settings.authorizationParameters().stream()
                         .map(parameter -> parameter.split("=", 2))
                         .forEach(parameter -> all.put(parameter[0], parameter[1]))));
         var tokens = new RestClientAuthorizationCodeTokenResponseClient();

@@ -42,7 +42,8 @@ class LowBalancesController {
 
     /** Reports a top-up of the balance at a provider. Returns what waited there, which is now sent in the background. */
     @PostMapping("/{provider}/topped-up")
-    OperatorPage<LowBalance> reportTopUp(@PathVariable String provider, @RequestBody(required = true) TopUpBody body, Principal operator) {
+    OperatorPage<LowBalance> reportTopUp(
+            @PathVariable String provider, @RequestBody(required = true) TopUpBody body, Principal operator) {
         List<LowBalance> waiting = balances.list().stream()
                 .filter(low -> low.provider().equals(provider))
                 .toList();

@@ -77,10 +77,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
 
     @Bean
     SecurityFilterChain operatorSecurity(
-            HttpSecurity http,
-            RefundsProperties properties,
-            Bulkhead bulkhead,
-            SingleSignOn sso) {
+            HttpSecurity http, RefundsProperties properties, Bulkhead bulkhead, SingleSignOn sso) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
             http.addFilterBefore(filter(RequestRules::encrypted), LogoutFilter.class);
@@ -92,7 +89,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .addFilterAfter(OperatorApiConfiguration::answerProblems, LogoutFilter.class)
                 .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
-                                .jwtAuthenticationConverter(token -> sso.login(token).toAuthentication())))
+                                .jwtAuthenticationConverter(
+                                        token -> sso.login(token).toAuthentication())))
                 .addFilterAfter(filter(RequestRules::changesAreNoForms), AuthorizationFilter.class)
                 .addFilterAfter(withinShare(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
@@ -130,9 +128,9 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .authenticationEntryPoint(OperatorApiConfiguration::refuseLogin))
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .accessDeniedHandler((request, response, refused) -> write(
-                        response,
-                        OperatorProblem.ROLE_MISSING.with("your account lacks the role for this, one of "
-                                + List.of("viewer", "reviewer", "approver")))))
+                                response,
+                                OperatorProblem.ROLE_MISSING.with("your account lacks the role for this, one of "
+                                        + List.of("viewer", "reviewer", "approver")))))
                 .build();
     }
 
@@ -157,7 +155,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     private static void refuseLogin(
-            HttpServletRequest request, HttpServletResponse response, AuthenticationException refused) throws IOException {
+            HttpServletRequest request, HttpServletResponse response, AuthenticationException refused)
+            throws IOException {
         if (refused instanceof Logins.TooManyException) {
             response.setHeader(HttpHeaders.RETRY_AFTER, "" + Logins.RETRY_AFTER.toSeconds());
             write(

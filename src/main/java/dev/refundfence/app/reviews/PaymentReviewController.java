@@ -41,7 +41,10 @@ class PaymentReviewController {
     }
 
     /** {@code resolutions}: those about the payment itself, the oldest first. */
-    record PaymentAnswer(Balance payment, List<RefundDetails.Resolved> resolutions, @JsonUnwrapped StandingAnswer standing) {}
+    record PaymentAnswer(
+            Balance payment,
+            List<RefundDetails.Resolved> resolutions,
+            @JsonUnwrapped StandingAnswer standing) {}
 
     /** Amounts are in minor units. */
     record Balance(

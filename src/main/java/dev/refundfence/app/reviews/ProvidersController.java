@@ -58,7 +58,8 @@ class ProvidersController {
      * pause.
      */
     @PutMapping
-    ControlsResponse changeProviderControls(@PathVariable String provider, @RequestBody(required = true) ControlsBody body, Authentication operator) {
+    ControlsResponse changeProviderControls(
+            @PathVariable String provider, @RequestBody(required = true) ControlsBody body, Authentication operator) {
         requireRole(operator, body);
         return response(service.change(provider, body, operator.getName()));
     }

@@ -60,7 +60,9 @@ class ReviewController {
 
     record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
 
-    record RefundAnswer(@JsonUnwrapped RefundDetails details, @JsonUnwrapped StandingAnswer standing) {}
+    record RefundAnswer(
+            @JsonUnwrapped RefundDetails details,
+            @JsonUnwrapped StandingAnswer standing) {}
 
     record Dismissed(int dismissed) {}
 
@@ -116,7 +118,8 @@ class ReviewController {
      * @param cursor The {@code next_cursor} of the page before.
      */
     @GetMapping("/orphans")
-    OperatorPage<Orphan> listOrphans(@RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
+    OperatorPage<Orphan> listOrphans(
+            @RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
         int pageSize = OperatorPage.limit(limit);
         Orphans.Page page = reviews.orphans(OperatorPage.number("cursor", cursor), pageSize);
         return new OperatorPage<>(
@@ -165,7 +168,8 @@ class ReviewController {
 
     /** Approves another person's proposal, which applies it. A refund that is held for approval is then sent. */
     @PostMapping("/resolutions/{id}/approve")
-    ReviewService.Outcome approveProposal(@PathVariable String id, @RequestBody(required = true) ApprovalBody body, Principal operator) {
+    ReviewService.Outcome approveProposal(
+            @PathVariable String id, @RequestBody(required = true) ApprovalBody body, Principal operator) {
         return service.approve(OperatorPage.number("id", id), body.effect(), operator.getName());
     }
 
@@ -178,7 +182,8 @@ class ReviewController {
 
     /** Turns a proposal down, or withdraws your own. A refund that is held for approval is cancelled. */
     @PostMapping("/resolutions/{id}/reject")
-    ReviewService.Outcome rejectProposal(@PathVariable String id, @RequestBody(required = true) RejectionBody body, Principal operator) {
+    ReviewService.Outcome rejectProposal(
+            @PathVariable String id, @RequestBody(required = true) RejectionBody body, Principal operator) {
         return service.reject(OperatorPage.number("id", id), body.reason(), operator.getName());
     }
 

@@ -65,8 +65,7 @@ class RunsController {
             @PathVariable String operationKey,
             @RequestBody(required = true) UnwedgeBody body,
             Principal operator) {
-        String why = ResolutionBody.text(
-                "reason", body.reason());
+        String why = ResolutionBody.text("reason", body.reason());
         RefundKey key = ReviewController.key(scope, operationKey);
         RefundQueries.Ordered found = refunds.find(key);
         if (found == null) {

@@ -94,7 +94,8 @@ class SettlementController {
 
     /** Records why an open difference needs nothing more. */
     @PostMapping("/{id}/explanations")
-    Explained explainDifference(@PathVariable String id, @RequestBody(required = true) ExplanationBody body, Principal operator) {
+    Explained explainDifference(
+            @PathVariable String id, @RequestBody(required = true) ExplanationBody body, Principal operator) {
         settlements.explain(
                 OperatorPage.number("id", id),
                 body.providerRefundId(),

@@ -53,7 +53,8 @@ class WebhookGapsController {
      */
     @PostMapping("/{provider}/accept")
     @ResponseStatus(HttpStatus.CREATED)
-    ResponseEntity<ReviewService.Outcome> acceptWebhookGap(@PathVariable String provider, @RequestBody(required = true) AcceptBody body, Principal operator) {
+    ResponseEntity<ReviewService.Outcome> acceptWebhookGap(
+            @PathVariable String provider, @RequestBody(required = true) AcceptBody body, Principal operator) {
         var grounds = new Proposal.Grounds(
                 ResolutionBody.text("evidence", body.evidence()), ResolutionBody.text("reason", body.reason()));
         ReviewService.Outcome outcome =

@@ -81,7 +81,8 @@ public final class InstalledProviders {
     }
 
     private static ClassLoader loader() {
-        File folder = folder(System.getenv("REFUNDS_PLUGINS"), new ApplicationHome(InstalledProviders.class).getSource());
+        File folder =
+                folder(System.getenv("REFUNDS_PLUGINS"), new ApplicationHome(InstalledProviders.class).getSource());
         File[] jars = folder == null ? null : folder.listFiles((parent, name) -> name.endsWith(".jar"));
         URL[] addresses = Stream.ofNullable(jars)
                 .flatMap(Stream::of)

@@ -100,7 +100,8 @@ public record SsoProperties(
             return faults;
         }
         SettingsRules.require(faults, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
-        SettingsRules.require(faults, !clientSecret.isBlank(), "refunds.sso.client-secret must be the desk's secret at the issuer");
+        SettingsRules.require(
+                faults, !clientSecret.isBlank(), "refunds.sso.client-secret must be the desk's secret at the issuer");
         SettingsRules.require(
                 faults,
                 !personClaim.isBlank(),

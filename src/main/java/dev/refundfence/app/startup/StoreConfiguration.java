@@ -1,6 +1,5 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.store.operations.PersonalContent;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.BatchProviders;
 import dev.refundfence.activity.PaymentReader;
@@ -32,6 +31,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.operations.Standstills;

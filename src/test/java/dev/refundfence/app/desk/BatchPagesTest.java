@@ -115,7 +115,9 @@ class BatchPagesTest {
         for (Batch.Pause pause : Batch.Pause.values()) {
             set("pause = '" + pause.word() + "', note = 'ledger'");
 
-            assertThat(Messages.exists("batch_step." + pause.word())).as(pause.word()).isTrue();
+            assertThat(Messages.exists("batch_step." + pause.word()))
+                    .as(pause.word())
+                    .isTrue();
             assertThat(bob.open(page).text()).contains(Labels.pause(batch()), message("batch_step." + pause.word()));
             assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Labels.pause(batch()));
         }

@@ -62,7 +62,9 @@ class BundlesTest {
                     .as(key)
                     .isEqualTo(all("(</?[a-z]+[^<>{]*(?:\\{\\d}[^<>{]*)*>)", english));
             assertThat(english.contains("</")).as("%s has markup", key).isEqualTo(key.endsWith(".html"));
-            assertThat(english + chinese).as("MessageFormat drops a straight apostrophe in %s", key).doesNotContain("'");
+            assertThat(english + chinese)
+                    .as("MessageFormat drops a straight apostrophe in %s", key)
+                    .doesNotContain("'");
             for (Language language : Language.values()) {
                 assertThat(Messages.SOURCE.getMessage(key, new Object[] {1, 2, 3, 4, 5, 6, 7}, language.locale()))
                         .as(key)
@@ -122,7 +124,8 @@ class BundlesTest {
     private static void assertHasMessages(Enum<?>[] constants, String... prefixes) {
         for (Enum<?> constant : constants) {
             for (String prefix : prefixes) {
-                assertThat(prefix + constant.name().toLowerCase(Locale.ROOT)).matches(ENGLISH::containsKey, "has a message");
+                assertThat(prefix + constant.name().toLowerCase(Locale.ROOT))
+                        .matches(ENGLISH::containsKey, "has a message");
             }
         }
     }

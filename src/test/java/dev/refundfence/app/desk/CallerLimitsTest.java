@@ -176,12 +176,17 @@ class CallerLimitsTest {
     void every_other_route_is_refused() {
         var routes = desk.context.getBean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
         Set<String> refused = new TreeSet<>();
-        routes.getHandlerMethods().keySet().forEach(route -> route.getPatternValues().stream()
-                .filter(path -> path.matches("/(desk|operator).*"))
-                .map(path -> path.replace("**", "none"))
-                .forEach(path -> route.getMethodsCondition().getMethods().forEach(method -> refused.add(method + " " + path))));
+        routes.getHandlerMethods()
+                .keySet()
+                .forEach(route -> route.getPatternValues().stream()
+                        .filter(path -> path.matches("/(desk|operator).*"))
+                        .map(path -> path.replace("**", "none"))
+                        .forEach(path -> route.getMethodsCondition()
+                                .getMethods()
+                                .forEach(method -> refused.add(method + " " + path))));
         refused.removeAll(HARMLESS);
-        refused.removeIf(route -> requests().anyMatch(request -> request.matches(route.replaceAll("\\{[^}]+}", "[^/ ?]+") + "([ ?].*)?")));
+        refused.removeIf(route -> requests()
+                .anyMatch(request -> request.matches(route.replaceAll("\\{[^}]+}", "[^/ ?]+") + "([ ?].*)?")));
         refused.addAll(List.of(
                 "GET /desk/many?cause=orphans",
                 "GET /desk/many?cause=events",
@@ -191,10 +196,11 @@ class CallerLimitsTest {
                 "POST /desk/many/clear/events"));
 
         assertThat(refused).contains("GET /desk/audit.csv", "PUT /operator/v1/providers/{provider}");
-        assertThat(refused).allSatisfy(route -> assertThat(send(insider, route.replaceAll("\\{[^}]+}", "1"))
-                        .body())
-                .as(route)
-                .contains(LIMITED));
+        assertThat(refused)
+                .allSatisfy(route -> assertThat(send(insider, route.replaceAll("\\{[^}]+}", "1"))
+                                .body())
+                        .as(route)
+                        .contains(LIMITED));
     }
 
     @Test
@@ -286,7 +292,8 @@ class CallerLimitsTest {
                 case "digest" -> "d".repeat(64);
                 case "running" -> upload("state = 'running', started_at = UTC_TIMESTAMP(6)");
                 case "paused" ->
-                    upload("state = 'paused', pause = 'operator', started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");
+                    upload(
+                            "state = 'paused', pause = 'operator', started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");
                 case "pausedAt" -> "2020-01-01T00:00:00Z";
                 default -> throw new IllegalArgumentException(name);
             };
@@ -299,8 +306,9 @@ class CallerLimitsTest {
                     .upload(file, List.of(line).iterator(), payment + "-" + state.length())
                     .batch()
                     .id();
-            store.rows.execute("UPDATE batches SET checked_lines = line_count, totals = '[]', digest = REPEAT('d', 64), "
-                    + state + " WHERE id = " + id);
+            store.rows.execute(
+                    "UPDATE batches SET checked_lines = line_count, totals = '[]', digest = REPEAT('d', 64), " + state
+                            + " WHERE id = " + id);
             return "" + id;
         }
     }

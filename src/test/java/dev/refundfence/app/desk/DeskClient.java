@@ -117,7 +117,8 @@ public final class DeskClient {
     }
 
     HttpResponse<String> download(String path) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create(address + path)).build(), HttpResponse.BodyHandlers.ofString());
+        return http.send(
+                HttpRequest.newBuilder(URI.create(address + path)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
     private Page call(HttpRequest.Builder request) {

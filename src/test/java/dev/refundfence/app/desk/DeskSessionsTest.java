@@ -29,7 +29,15 @@ class DeskSessionsTest {
     private final String own = " WHERE SESSION_ID = '" + session + "'";
 
     @ParameterizedTest
-    @ValueSource(strings = {"x", "ann:x", "AAAA", "::", "AAAAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"})
+    @ValueSource(
+            strings = {
+                "x",
+                "ann:x",
+                "AAAA",
+                "::",
+                "AAAAAAAAAAAAAAAAAAAAAAAA",
+                "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+            })
     void a_made_up_cookie_names_no_session_and_so_costs_no_query(String cookie) {
         assertThat(ids(cookie)).isEmpty();
     }
@@ -47,11 +55,12 @@ class DeskSessionsTest {
     @Test
     void a_login_that_is_copied_to_another_session_is_useless() {
         String ann = ids(new Visitor(desk).logIn("ann").cookies.get(COOKIE)).getFirst();
-        desk.store.rows.execute("UPDATE SPRING_SESSION_ATTRIBUTES mine, SPRING_SESSION me, SPRING_SESSION_ATTRIBUTES hers,"
-                + " SPRING_SESSION her SET mine.ATTRIBUTE_BYTES = hers.ATTRIBUTE_BYTES"
-                + " WHERE mine.SESSION_PRIMARY_ID = me.PRIMARY_ID AND hers.SESSION_PRIMARY_ID = her.PRIMARY_ID"
-                + " AND mine.ATTRIBUTE_NAME = hers.ATTRIBUTE_NAME"
-                + " AND me.SESSION_ID = '" + session + "' AND her.SESSION_ID = '" + ann + "'");
+        desk.store.rows.execute(
+                "UPDATE SPRING_SESSION_ATTRIBUTES mine, SPRING_SESSION me, SPRING_SESSION_ATTRIBUTES hers,"
+                        + " SPRING_SESSION her SET mine.ATTRIBUTE_BYTES = hers.ATTRIBUTE_BYTES"
+                        + " WHERE mine.SESSION_PRIMARY_ID = me.PRIMARY_ID AND hers.SESSION_PRIMARY_ID = her.PRIMARY_ID"
+                        + " AND mine.ATTRIBUTE_NAME = hers.ATTRIBUTE_NAME"
+                        + " AND me.SESSION_ID = '" + session + "' AND her.SESSION_ID = '" + ann + "'");
 
         assertEnded(vera);
     }
@@ -80,7 +89,11 @@ class DeskSessionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000", "CREATION_TIME = CREATION_TIME - 12 * 3600000"})
+    @ValueSource(
+            strings = {
+                "LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000",
+                "CREATION_TIME = CREATION_TIME - 12 * 3600000"
+            })
     void a_session_ends_after_an_idle_hour_or_twelve_hours(String ageing) {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET " + ageing + own);
 

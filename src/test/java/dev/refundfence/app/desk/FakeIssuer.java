@@ -95,8 +95,11 @@ final class FakeIssuer implements AutoCloseable {
 
     private Answer tokens(String form) {
         tokenRequests.add(form);
-        Map<String, String> fields =
-                UriComponentsBuilder.newInstance().query(form).build().getQueryParams().toSingleValueMap();
+        Map<String, String> fields = UriComponentsBuilder.newInstance()
+                .query(form)
+                .build()
+                .getQueryParams()
+                .toSingleValueMap();
         if (fields.containsKey("refresh_token") && !refreshTokens.remove(fields.get("refresh_token"))) {
             return new Answer(400, "{\"error\":\"invalid_grant\"}");
         }

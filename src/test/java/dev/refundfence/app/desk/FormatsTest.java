@@ -26,7 +26,8 @@ class FormatsTest {
     void a_difference_is_explained_alike_on_the_page_and_in_the_downloaded_statement() {
         for (DifferenceKind kind : DifferenceKind.values()) {
             assertThat(message("difference." + kind.word())).isEqualTo(kind.title());
-            assertThat(message("explanation." + kind.word())).isEqualTo(kind.advice().replace('\'', '’'));
+            assertThat(message("explanation." + kind.word()))
+                    .isEqualTo(kind.advice().replace('\'', '’'));
         }
     }
 

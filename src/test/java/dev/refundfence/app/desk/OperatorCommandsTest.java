@@ -116,7 +116,8 @@ class OperatorCommandsTest {
 
     @Test
     void the_form_for_many_refuses_a_resolution_that_rests_on_facts_of_its_own() {
-        assertThat(new Forms().decisionInBulk("ann", inReview(), TRANSFER).get()).isEqualTo("not_in_bulk");
+        assertThat(new Forms().decisionInBulk("ann", inReview(), TRANSFER).get())
+                .isEqualTo("not_in_bulk");
     }
 
     private long inReview() {

@@ -111,9 +111,13 @@ class RefundPageTest {
         all.put("pending", ready().answered("pending", 1500));
         all.put("lost reply", ready().sent("unknown"));
         all.put("lost reply, then disputed", held(Hold.DISPUTED).sent("unknown"));
-        all.put("lost reply, then stopped for a review", inReview(ReviewReason.CAPTURED_LESS).sent("unknown"));
+        all.put(
+                "lost reply, then stopped for a review",
+                inReview(ReviewReason.CAPTURED_LESS).sent("unknown"));
         all.put("bank details", ready().observed("send", "pending", new BankDetailsWait(null).reason(), 1500));
-        all.put("queued for funds", ready().answered("pending", 1500).with(it -> it.inboxReason = WorkList.LOW_BALANCE));
+        all.put(
+                "queued for funds",
+                ready().answered("pending", 1500).with(it -> it.inboxReason = WorkList.LOW_BALANCE));
         all.put("provider paused", ready().with(it -> it.isPaused = true));
         all.put("batch cancelled", ready().with(it -> it.batchState = Batch.State.CANCELLED));
         all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(Cause.DECLARED, null));
@@ -157,7 +161,9 @@ class RefundPageTest {
     }
 
     private static SampleRefund paid() {
-        return new SampleRefund(RefundState.SUCCEEDED).answered("succeeded", 1500).after(Cause.COMPLETED, "re1");
+        return new SampleRefund(RefundState.SUCCEEDED)
+                .answered("succeeded", 1500)
+                .after(Cause.COMPLETED, "re1");
     }
 
     /** The page's visible text, one block on each line. Technical details are folded away. */
@@ -170,7 +176,14 @@ class RefundPageTest {
                 ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
                 new ThymeleafEvaluationContext(beans, null));
         context.setVariables(Map.of(
-                "view", refund.view(), "summary", refund.summary(), "changes", List.of(), CurrentUser.ATTRIBUTE, SampleRefund.USER));
+                "view",
+                refund.view(),
+                "summary",
+                refund.summary(),
+                "changes",
+                List.of(),
+                CurrentUser.ATTRIBUTE,
+                SampleRefund.USER));
         String html = ENGINE.process("refund", Set.of("main"), context)
                 .replaceAll("(?s)<details.*?</details>", "")
                 .replaceAll("\\s+", " ")
@@ -190,7 +203,8 @@ class RefundPageTest {
         engine.setMessageSource(Messages.SOURCE);
         engine.setLinkBuilder(new StandardLinkBuilder() {
             @Override
-            protected String computeContextPath(IExpressionContext context, String base, Map<String, Object> parameters) {
+            protected String computeContextPath(
+                    IExpressionContext context, String base, Map<String, Object> parameters) {
                 return "";
             }
         });

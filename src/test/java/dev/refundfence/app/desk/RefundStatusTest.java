@@ -26,7 +26,9 @@ class RefundStatusTest {
             assertThat(held(hold).sent("unknown").status()).isEqualTo(RefundStatus.OUTCOME_UNKNOWN);
         }
         for (StopReason reason : StopReason.values()) {
-            assertThat(ready().sent("unknown").with(it -> it.stopReason = reason).status())
+            assertThat(ready().sent("unknown")
+                            .with(it -> it.stopReason = reason)
+                            .status())
                     .isEqualTo(RefundStatus.OUTCOME_UNKNOWN);
         }
         assertThat(inReview(ReviewReason.CAPTURED_LESS).status()).isEqualTo(RefundStatus.IN_REVIEW_UNPAID);
@@ -36,7 +38,9 @@ class RefundStatusTest {
 
     @Test
     void the_customer_hears_the_amount_that_the_provider_has_paid() {
-        RefundSummary summary = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1501).summary();
+        RefundSummary summary = inReview(ReviewReason.AMOUNT_MISMATCH)
+                .answered("mismatch", 1501)
+                .summary();
 
         assertThat(summary.status()).isEqualTo(RefundStatus.REPORTED_PAID);
         assertThat(summary.where()).contains("€15.01");
@@ -44,7 +48,9 @@ class RefundStatusTest {
 
     @Test
     void a_booking_that_is_in_doubt_is_not_called_refunded() {
-        assertThat(new SampleRefund(RefundState.SUCCEEDED).withCase(CaseReason.NOT_PAID_AFTER_ALL).status())
+        assertThat(new SampleRefund(RefundState.SUCCEEDED)
+                        .withCase(CaseReason.NOT_PAID_AFTER_ALL)
+                        .status())
                 .isEqualTo(RefundStatus.IN_REVIEW_UNKNOWN);
     }
 
@@ -56,7 +62,9 @@ class RefundStatusTest {
         assertThat(failed("card_closed").summary().nextStep()).contains("create a new refund");
         assertThat(lost.view().doubt()).isEqualTo("doubt.probably");
         assertThat(partly.view().doubt()).isEqualTo("doubt.possibly");
-        assertThat(lost.summary().nextStep()).isEqualTo(partly.summary().nextStep()).contains("Pay nothing more");
+        assertThat(lost.summary().nextStep())
+                .isEqualTo(partly.summary().nextStep())
+                .contains("Pay nothing more");
     }
 
     @Test
@@ -75,8 +83,10 @@ class RefundStatusTest {
 
     @Test
     void no_send_is_promised_while_the_batch_is_stopped() {
-        assertThat(ready().with(it -> it.batchState = Batch.State.PAUSED).status()).isEqualTo(RefundStatus.PAUSED);
-        assertThat(ready().with(it -> it.batchState = Batch.State.CANCELLED).status()).isEqualTo(RefundStatus.CANCELLING);
+        assertThat(ready().with(it -> it.batchState = Batch.State.PAUSED).status())
+                .isEqualTo(RefundStatus.PAUSED);
+        assertThat(ready().with(it -> it.batchState = Batch.State.CANCELLED).status())
+                .isEqualTo(RefundStatus.CANCELLING);
     }
 
     @Test
@@ -97,18 +107,24 @@ class RefundStatusTest {
         SampleRefund refund = ready().observed("reconcile", "pending", until, 1500);
 
         assertThat(refund.summary().when()).endsWith("Please answer by 6 Feb 2027, 04:26.");
-        assertThat(refund.observed("event", "pending", "pending", 1500).summary().where())
+        assertThat(refund.observed("event", "pending", "pending", 1500)
+                        .summary()
+                        .where())
                 .as("a late webhook")
                 .contains("bank details");
         assertThat(refund.observed("reconcile", "pending", "processing", 1500).status())
                 .isEqualTo(RefundStatus.PENDING);
-        assertThat(refund.observed("reconcile", "pending", new BankDetailsWait(null).reason(), 1500).summary().when())
+        assertThat(refund.observed("reconcile", "pending", new BankDetailsWait(null).reason(), 1500)
+                        .summary()
+                        .when())
                 .endsWith("the refund fails.");
     }
 
     @Test
     void a_refund_that_waits_for_the_capture_says_so() {
-        assertThat(ready().with(it -> it.stopReason = StopReason.NOT_CAPTURED).summary().when())
+        assertThat(ready().with(it -> it.stopReason = StopReason.NOT_CAPTURED)
+                        .summary()
+                        .when())
                 .contains("once the payment is captured");
     }
 
@@ -119,7 +135,10 @@ class RefundStatusTest {
 
     @Test
     void without_an_unclear_look_up_a_booking_still_needs_no_id_from_the_operator() {
-        RefundView view = unclear().called("send", "unknown", 500L).called("reconcile", "not_found", 500L).view();
+        RefundView view = unclear()
+                .called("send", "unknown", 500L)
+                .called("reconcile", "not_found", 500L)
+                .view();
 
         assertThat(view.reads().meaning()).isEqualTo("reads.unchanged");
         assertThat(DecisionForm.first(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
@@ -128,7 +147,10 @@ class RefundStatusTest {
 
     @Test
     void a_total_with_a_pending_refund_suggests_no_booking() {
-        RefundView view = unclear().called("send", "pending", 0L).called("reconcile", "pending", 1500L).view();
+        RefundView view = unclear()
+                .called("send", "pending", 0L)
+                .called("reconcile", "pending", 1500L)
+                .view();
 
         assertThat(view.reads().meaning()).isEqualTo("reads.pending");
         assertThat(DecisionForm.first(view).providerRefundId()).isEmpty();

@@ -131,7 +131,8 @@ final class SampleRefund {
         return this;
     }
 
-    private static Entry outflow(Outflow.Kind kind, Outflow.State state, ReportedRefund.Status proven, long minor, String pays) {
+    private static Entry outflow(
+            Outflow.Kind kind, Outflow.State state, ReportedRefund.Status proven, long minor, String pays) {
         var status = new OutflowStatus(state, proven, false, null);
         var amount = new Money(minor, "EUR");
         return new Entry(
@@ -142,20 +143,59 @@ final class SampleRefund {
 
     RefundView view() {
         var refund = new RefundDetails.Refund(
-                "key", "shop", "pay", "stripe", 1500, null, null, "EUR", state.word(), "send", claims.size(),
-                state.isClosed() ? null : "a_raw_code", reviewReason, failureCode, PROVIDER_KEY, providerRefundId, null, null,
-                state == RefundState.READY && hold == null ? NOW.plusSeconds(600) : null, NOW, NOW, null, null);
+                "key",
+                "shop",
+                "pay",
+                "stripe",
+                1500,
+                null,
+                null,
+                "EUR",
+                state.word(),
+                "send",
+                claims.size(),
+                state.isClosed() ? null : "a_raw_code",
+                reviewReason,
+                failureCode,
+                PROVIDER_KEY,
+                providerRefundId,
+                null,
+                null,
+                state == RefundState.READY && hold == null ? NOW.plusSeconds(600) : null,
+                NOW,
+                NOW,
+                null,
+                null);
         var details = new RefundDetails(
-                refund, claims, evidence, transitions, List.of(), hold == null ? null : hold.word(),
-                stopReason == null ? null : stopReason.word(), false, null);
+                refund,
+                claims,
+                evidence,
+                transitions,
+                List.of(),
+                hold == null ? null : hold.word(),
+                stopReason == null ? null : stopReason.word(),
+                false,
+                null);
         var standing = new Standing(
-                "v", List.of(), outflows, suspects, List.of(), OtherMoney.NONE, isDisputed, List.of(), cases, null, null);
+                "v",
+                List.of(),
+                outflows,
+                suspects,
+                List.of(),
+                OtherMoney.NONE,
+                isDisputed,
+                List.of(),
+                cases,
+                null,
+                null);
         var work = inboxReason == null
                 ? null
-                : new OpenReview(1, "shop", "key", "pay", "stripe", 1500, "EUR", state.word(), inboxReason, 1, NOW, 0, null);
+                : new OpenReview(
+                        1, "shop", "key", "pay", "stripe", 1500, "EUR", state.word(), inboxReason, 1, NOW, 0, null);
         var background = new RefundView.Background(null, null, null);
         var events = Timeline.of(details, standing, background, List.of(), USER);
-        return new RefundView(details, standing, background, work, isPaused, batchState, place, mayHaveLostSend, List.of(), events);
+        return new RefundView(
+                details, standing, background, work, isPaused, batchState, place, mayHaveLostSend, List.of(), events);
     }
 
     RefundStatus status() {

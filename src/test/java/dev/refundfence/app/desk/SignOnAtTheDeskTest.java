@@ -152,7 +152,8 @@ class SignOnAtTheDeskTest {
     @Test
     void the_issuers_own_errors_are_logged() {
         ann.get("/desk/login/back?error=access_denied&error_description=AADSTS50105&state=" + begin().get("state"));
-        issuer.answers.put("/token", new Answer(400, "{\"error\":\"invalid_scope\",\"error_description\":\"no staff\"}"));
+        issuer.answers.put(
+                "/token", new Answer(400, "{\"error\":\"invalid_scope\",\"error_description\":\"no staff\"}"));
         logIn();
         issuer.answers.put("/token", new Answer(401, "{\"error\":\"invalid_client\"}"));
 

@@ -30,7 +30,8 @@ class RequestChargingTest {
             .get();
 
     private final RefundScene scene = new RefundScene();
-    private final Providers providers = new ProcessingConfiguration().providers(PROPERTIES, scene.balances, new ProviderCallObserver(ObservationRegistry.NOOP));
+    private final Providers providers = new ProcessingConfiguration()
+            .providers(PROPERTIES, scene.balances, new ProviderCallObserver(ObservationRegistry.NOOP));
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})

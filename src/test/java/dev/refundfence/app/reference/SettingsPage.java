@@ -24,8 +24,17 @@ import java.util.stream.Stream;
 /** Every component of a {@code ConfigurationProperties} record, under the template's longest prefix of its key. */
 final class SettingsPage {
 
-    private static final Map<String, String> MAP_KEYS =
-            Map.of("clients", "<scope>", "providers", "<name>", "dashboards", "<provider>", "roles", "<role>", "callers", "<scope>");
+    private static final Map<String, String> MAP_KEYS = Map.of(
+            "clients",
+            "<scope>",
+            "providers",
+            "<name>",
+            "dashboards",
+            "<provider>",
+            "roles",
+            "<role>",
+            "callers",
+            "<scope>");
     private static final Map<String, String> CONSTANTS = Map.of("NO_ACCOUNT", ProviderSettings.NO_ACCOUNT);
 
     private record Setting(String key, String usual, String meaning) {}

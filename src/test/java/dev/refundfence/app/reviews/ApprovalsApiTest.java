@@ -105,11 +105,14 @@ class ApprovalsApiTest {
     void requested_refunds_are_listed_and_then_approved_or_rejected() {
         Caller bob = fixture.as("Bob");
         for (String key : new String[] {name, name + "-b"}) {
-            assertThat(ask("ann", false, line(key, 500) + ",\"reason\":\"broken vase\"").brief())
+            assertThat(ask("ann", false, line(key, 500) + ",\"reason\":\"broken vase\"")
+                            .brief())
                     .isEqualTo("200 accepted");
         }
 
-        assertThat(bob.get("/operator/v1/reviews?reason=held_approval&limit=500").body().findValuesAsString("operation_key"))
+        assertThat(bob.get("/operator/v1/reviews?reason=held_approval&limit=500")
+                        .body()
+                        .findValuesAsString("operation_key"))
                 .contains(name + "-b");
         assertThat(bob.get(path).body().toString()).contains("broken vase");
         assertThat(bob.approveAsShown(path).brief()).isEqualTo("200 applied");

@@ -95,7 +95,8 @@ record Caller(int port, String operator, String secret) {
     /** Approves the proposal that waits at this path of a refund or payment, with the effect that is shown there. */
     Response approveAsShown(String path) {
         JsonNode shown = get(path).body();
-        return approve(shown.required("proposal").asLong(), shown.required("effect").asString());
+        return approve(
+                shown.required("proposal").asLong(), shown.required("effect").asString());
     }
 
     HttpRequest.Builder request(String path) {

@@ -28,7 +28,8 @@ class OperatorDocumentTest {
     @Test
     void the_committed_document_is_the_one_that_is_served() throws IOException {
         Path home = Folders.home();
-        Files.writeString(home.resolve("src/target/operator-openapi.json"), served.raw().body() + "\n");
+        Files.writeString(
+                home.resolve("src/target/operator-openapi.json"), served.raw().body() + "\n");
 
         assertThat(home.resolve("docs/reference/operator-openapi.json"))
                 .as("if you changed the API: cp src/target/operator-openapi.json docs/reference")
@@ -49,14 +50,16 @@ class OperatorDocumentTest {
     @ParameterizedTest
     @ValueSource(strings = {"", ".yaml"})
     void the_document_needs_a_login(String ending) {
-        assertThat(new Caller(fixture.port(), "", "").get(PATH + ending).status()).isEqualTo(401);
+        assertThat(new Caller(fixture.port(), "", "").get(PATH + ending).status())
+                .isEqualTo(401);
     }
 
     @Test
     void every_request_has_a_description() {
         assertThat(served.body().required("paths").findParents("operationId"))
                 .isNotEmpty()
-                .allSatisfy(request -> assertThat(request.path("description").asString("")).isNotBlank());
+                .allSatisfy(request ->
+                        assertThat(request.path("description").asString("")).isNotBlank());
     }
 
     @Test
@@ -66,14 +69,18 @@ class OperatorDocumentTest {
 
         assertMatches("RefundAnswer", vera.refund(key).body());
         assertMatches("Refund", vera.refund(key).body().required("refund"));
-        assertMatches("PaymentAnswer", vera.get("/operator/v1/payments/desk-shop/pay-" + key).body());
+        assertMatches(
+                "PaymentAnswer",
+                vera.get("/operator/v1/payments/desk-shop/pay-" + key).body());
         assertMatches("ListedReview", vera.get("/operator/v1/reviews").body().requiredAt("/items/0"));
     }
 
     private void assertMatches(String name, JsonNode reply) {
         JsonNode schema = served.body().requiredAt("/components/schemas/" + name);
-        List<String> required =
-                schema.required("required").valueStream().map(JsonNode::asString).toList();
+        List<String> required = schema.required("required")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
         assertThat(reply.propertyNames())
                 .isSubsetOf(schema.path("properties").propertyNames())
                 .containsAll(required);

@@ -46,7 +46,9 @@ class OutflowsApiTest {
         assertThat(shown.required("choices").toString()).contains("may_be_paid", "already_paid", "both_owed");
         assertThat(ann.resolveSeen(key, stale, "already_paid", suspect).brief()).isEqualTo("409 review_changed");
         assertThat(ann.resolve(key, "already_paid", suspect).brief()).isEqualTo("201 awaiting_approval");
-        assertThat(fixture.as("bob").approveAsShown("/operator/v1/refunds/desk-shop/" + key).brief())
+        assertThat(fixture.as("bob")
+                        .approveAsShown("/operator/v1/refunds/desk-shop/" + key)
+                        .brief())
                 .isEqualTo("200 applied");
 
         assertThat(fixture.as("vera")
@@ -61,7 +63,9 @@ class OutflowsApiTest {
     void rejected_transfer_counts_and_is_listed_until_two_operators_dismiss_it() {
         long proposal = resolvePayment("record_transfer", "\"moved_minor\":300").id();
 
-        assertThat(fixture.as("bob").post("/operator/v1/resolutions/" + proposal + "/reject", "{\"reason\":\"typo\"}").brief())
+        assertThat(fixture.as("bob")
+                        .post("/operator/v1/resolutions/" + proposal + "/reject", "{\"reason\":\"typo\"}")
+                        .brief())
                 .isEqualTo("200 rejected");
         JsonNode shown = fixture.as("vera").get(payment).body();
         assertThat(shown.at("/payment/outside_minor").asLong()).isEqualTo(300);
@@ -137,7 +141,10 @@ class OutflowsApiTest {
     }
 
     private List<String> listedPayments(String reason) {
-        return fixture.as("ann").get("/operator/v1/reviews?limit=500&reason=" + reason).body().findValuesAsString("payment_id");
+        return fixture.as("ann")
+                .get("/operator/v1/reviews?limit=500&reason=" + reason)
+                .body()
+                .findValuesAsString("payment_id");
     }
 
     private Response resolvePayment(String resolution, String field) {

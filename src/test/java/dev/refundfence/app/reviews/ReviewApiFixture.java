@@ -1,6 +1,5 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.store.operations.PersonalContent;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
@@ -56,6 +55,7 @@ import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedWrites;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
 import dev.refundfence.store.outbox.UndeliveredEvents;
@@ -166,7 +166,8 @@ final class ReviewApiFixture implements AutoCloseable {
                     RefundQueries refunds = new RefundQueries(transactions);
                     beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
-                    beans.registerBean(PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
+                    beans.registerBean(
+                            PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(WorkList.class, () -> new WorkList(transactions));
                     beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));
@@ -208,8 +209,8 @@ final class ReviewApiFixture implements AutoCloseable {
                     // Nothing listens there. Only RunsController would call it.
                     beans.registerBean(
                             WorkflowClient.class,
-                            () -> WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(
-                                    WorkflowServiceStubsOptions.newBuilder()
+                            () -> WorkflowClient.newInstance(
+                                    WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                                             .setTarget("127.0.0.1:1")
                                             .build())));
                     beans.registerBean(Staff.class, () -> STAFF);

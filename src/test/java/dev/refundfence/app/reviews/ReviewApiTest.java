@@ -50,7 +50,11 @@ class ReviewApiTest {
         assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
         assertThat(fixture.as("Bob").approve(proposed.id(), "close 5.00 TWD").brief())
                 .isEqualTo("200 applied");
-        assertThat(fixture.as("Bob").refund(key).body().at("/refund/failure_code").asString())
+        assertThat(fixture.as("Bob")
+                        .refund(key)
+                        .body()
+                        .at("/refund/failure_code")
+                        .asString())
                 .isEqualTo("paid_another_way");
     }
 

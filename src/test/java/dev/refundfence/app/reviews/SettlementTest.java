@@ -131,7 +131,10 @@ class SettlementTest {
         Path file = file(HEADER + line("nobodys-key", 900, "returned"));
         assertThat(reconcile(file))
                 .contains("[not_in_books]: 1, of which 1 open", "re_nobodys-key", "9.00 TWD", "exit 1");
-        assertThat(fixture.as("vera").get("/operator/v1/orphans?limit=500").raw().body())
+        assertThat(fixture.as("vera")
+                        .get("/operator/v1/orphans?limit=500")
+                        .raw()
+                        .body())
                 .contains("\"kind\":\"settlement\"", "nobodys-key");
 
         assertThat(reconcile(file, "--explain", "re_typo", "--reason", "x"))
@@ -140,7 +143,11 @@ class SettlementTest {
                 .contains("reason must say");
         assertThat(reconcile(file, "--explain", "re_nobodys-key", "--reason", "the old system's"))
                 .contains("explained by ann", "the old system's", "Nothing is open.", "exit 0");
-        assertThat(fixture.as("vera").get("/operator/v1/orphans?limit=500").raw().body()).doesNotContain("nobodys-key");
+        assertThat(fixture.as("vera")
+                        .get("/operator/v1/orphans?limit=500")
+                        .raw()
+                        .body())
+                .doesNotContain("nobodys-key");
     }
 
     @Test

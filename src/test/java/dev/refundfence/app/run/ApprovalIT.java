@@ -1,6 +1,5 @@
 package dev.refundfence.app.run;
 
-import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
@@ -62,6 +61,7 @@ class ApprovalIT {
 
     private void decide(OrdersCaller.Response shown, String verb, String body) {
         String path = "/resolutions/" + shown.text("proposal") + "/" + verb;
-        assertThat(operators.post(STACK.operators().first(), path, body).status()).isEqualTo(200);
+        assertThat(operators.post(STACK.operators().first(), path, body).status())
+                .isEqualTo(200);
     }
 }

@@ -12,7 +12,6 @@ import tools.jackson.databind.json.JsonMapper;
 record ChangeOverGuide(Path folder) {
     static final String SCOPE = "mover";
 
-
     /** The page's only code block that contains this text. */
     static String block(String text) throws IOException {
         return Guide.block("change-over", text);
@@ -39,8 +38,10 @@ record ChangeOverGuide(Path folder) {
 
     private String run(String commands) throws IOException, InterruptedException {
         Map<String, String> variables = Map.of(
-                "REFUND_FENCE_URL", SharedStack.STACK.applicationUrl(),
-                "REFUND_FENCE_BEARER_KEY", SharedStack.BEARER_KEY);
+                "REFUND_FENCE_URL",
+                SharedStack.STACK.applicationUrl(),
+                "REFUND_FENCE_BEARER_KEY",
+                SharedStack.BEARER_KEY);
         return new Guide(folder, variables).run(commands);
     }
 }

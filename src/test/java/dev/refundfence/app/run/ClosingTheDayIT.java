@@ -90,7 +90,11 @@ class ClosingTheDayIT {
         SHOP.awaitZero(
                 "open differences", () -> refunds("reconcile", "stripe", report).endsWith("exit 0") ? 0 : 1);
 
-        assertThat(new OperatorProbe(SharedStack.STACK).get("/orphans?limit=500").raw().body()).doesNotContain("\"" + id("inreport") + "\"");
+        assertThat(new OperatorProbe(SharedStack.STACK)
+                        .get("/orphans?limit=500")
+                        .raw()
+                        .body())
+                .doesNotContain("\"" + id("inreport") + "\"");
         assertThat(SHOP.differences()).isEmpty();
     }
 

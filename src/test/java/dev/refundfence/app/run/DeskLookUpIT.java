@@ -130,7 +130,8 @@ class DeskLookUpIT {
         assertThat(ann.open(scene.page("refund", "old-1")).text())
                 .contains(
                         "We did not send this refund",
-                        "€30.00 was refunded to you earlier", "That refund was made on 4 Mar 2020",
+                        "€30.00 was refunded to you earlier",
+                        "That refund was made on 4 Mar 2020",
                         "declared an earlier refund")
                 .doesNotContain("We sent", "asked for", "Asked for", "Temporal", "local:");
         assertThat(ann.open(scene.page("refund", "old-2")).text()).contains("€10.00 was refunded to you earlier");

@@ -38,7 +38,8 @@ class DiskUseIT {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void refund_takes_less_than_20_kilobytes() throws SQLException {
         Map<String, Long> before = bytesByTable();
-        List<PaymentScene> payments = Stream.generate(DiskUseIT::requested).limit(REFUNDS).toList();
+        List<PaymentScene> payments =
+                Stream.generate(DiskUseIT::requested).limit(REFUNDS).toList();
         for (PaymentScene payment : payments) {
             SHOP.awaitState(payment.name(), "succeeded");
             payment.tell("refund.created");

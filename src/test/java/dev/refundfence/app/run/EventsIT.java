@@ -60,7 +60,9 @@ class EventsIT {
         JsonNode dead = listed("dead").getFirst();
         assertThat(dead.toString()).contains("refund.accepted", "HTTP 503");
         String body = "{\"event_ids\":[" + dead.required("event_id") + "],\"reason\":\"it is back\"}";
-        assertThat(operators.post(stack.operators().first(), "/events/redrive", body).text("redriven"))
+        assertThat(operators
+                        .post(stack.operators().first(), "/events/redrive", body)
+                        .text("redriven"))
                 .isEqualTo("1");
         shop.await("the end of all waiting", "dead-1", () -> listed("waiting").isEmpty());
         assertThat(listed("dead")).isEmpty();
@@ -71,7 +73,11 @@ class EventsIT {
 
     /** The undelivered events of the refund dead-1. */
     private static List<JsonNode> listed(String state) {
-        return operators.get("/events?limit=500&state=" + state).body().required("items").valueStream()
+        return operators
+                .get("/events?limit=500&state=" + state)
+                .body()
+                .required("items")
+                .valueStream()
                 .filter(event -> event.path("operation_key").asString("").equals("dead-1"))
                 .toList();
     }

@@ -33,7 +33,9 @@ record Guide(Path folder, Map<String, String> variables) {
         Process process = shell(commands).redirectError(errors.toFile()).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int status = process.waitFor();
-        assertThat(status).as("%s%s%s", commands, printed, Files.readString(errors)).isZero();
+        assertThat(status)
+                .as("%s%s%s", commands, printed, Files.readString(errors))
+                .isZero();
         return printed;
     }
 

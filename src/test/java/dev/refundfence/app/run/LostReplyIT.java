@@ -101,7 +101,8 @@ class LostReplyIT {
                 .isGreaterThan(closed);
         assertThat(numbers.sum("refund_provider_calls_seconds_count{error=\"none\",kind=\"send\",outcome=\"unknown\""))
                 .isPositive();
-        assertThat(numbers.sum("refund_provider_calls_seconds_count{error=\"none\",kind=\"lookup\",outcome=\"succeeded\""))
+        assertThat(numbers.sum(
+                        "refund_provider_calls_seconds_count{error=\"none\",kind=\"lookup\",outcome=\"succeeded\""))
                 .isPositive();
         assertThat(numbers.sum("refund_provider_calls_seconds_bucket")).isPositive();
         assertThat(numbers.sum("refund_database_up")).isEqualTo(1);

@@ -53,7 +53,9 @@ class OperateIT {
             assertThat(refunds("unwedge", "held-1")).contains("its run was ended, and another one started");
             assertThat(shop.state("held-1")).isEqualTo("ready");
             shop.refunds().request(order("held-2", "pay-held-2", 900));
-            assertThat(refunds("cancel", "held-2")).containsPattern("state +cancelled").endsWith("exit 0");
+            assertThat(refunds("cancel", "held-2"))
+                    .containsPattern("state +cancelled")
+                    .endsWith("exit 0");
         } finally {
             assertThat(refunds("resume", "ledger", "--reason", "it has moved")).endsWith("exit 0");
         }

@@ -48,10 +48,15 @@ record OperatorProbe(Stack stack) {
 
     /** The effect that the proposal's refund or payment shows for it. */
     String effectOf(Response proposal) {
-        String subject = proposal.raw().uri().getRawPath()
+        String subject = proposal.raw()
+                .uri()
+                .getRawPath()
                 .replaceFirst("/operator/v1(.*)/resolutions", "$1")
                 .replaceFirst("^/reviews/", "/refunds/");
-        return get(subject).body().required("resolutions").valueStream()
+        return get(subject)
+                .body()
+                .required("resolutions")
+                .valueStream()
                 .filter(shown -> shown.required("id").equals(proposal.body().required("id")))
                 .findFirst()
                 .orElseThrow()

@@ -62,7 +62,8 @@ class RestoreIT {
         // The real launcher would run Maven first.
         Path jar = Jars.unpack(Folders.home().resolve("src/target/refunds-exec.jar"), guide.folder());
         Files.setPosixFilePermissions(
-                Files.writeString(guide.folder().resolve("refunds"), "#!/bin/sh\nexec java -jar '" + jar + "' \"$@\"\n"),
+                Files.writeString(
+                        guide.folder().resolve("refunds"), "#!/bin/sh\nexec java -jar '" + jar + "' \"$@\"\n"),
                 PosixFilePermissions.fromString("rwx------"));
     }
 
@@ -165,8 +166,10 @@ class RestoreIT {
         backup.end();
         for (String name : cancelled) {
             // After an earlier loss, a cancel is remembered until a look-up has found no send.
-            scene.await("the cancel of " + name, () -> List.of(Cancellation.CANCELLED, Cancellation.IN_PROGRESS)
-                    .contains(scene.http.cancel(name)));
+            scene.await(
+                    "the cancel of " + name,
+                    () -> List.of(Cancellation.CANCELLED, Cancellation.IN_PROGRESS)
+                            .contains(scene.http.cancel(name)));
         }
         scene.control("\"sends_paused\":false");
         scene.awaitState(cancelled, "cancelled");

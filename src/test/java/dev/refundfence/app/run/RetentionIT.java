@@ -89,7 +89,9 @@ class RetentionIT {
         PaymentScene payment = refunded("viewed");
 
         Response answer = OPERATORS.post(
-                SharedStack.VIEWER, "/payments/" + SCOPE + "/" + payment.name() + "/erase", "{\"reason\":\"ticket 4711\"}");
+                SharedStack.VIEWER,
+                "/payments/" + SCOPE + "/" + payment.name() + "/erase",
+                "{\"reason\":\"ticket 4711\"}");
 
         assertThat(answer.brief()).isEqualTo("403 role_missing");
         assertThat(asCallerSeesIt(payment)).contains(NAME);
@@ -99,7 +101,8 @@ class RetentionIT {
         Response repeated = ask(payment, 3_000);
         assertThat(repeated.status()).isEqualTo(200);
         assertThat(repeated.text("state")).isEqualTo("succeeded");
-        assertThat(repeated.text("provider_refund_id")).isEqualTo(STRIPE.refundIds(payment.atStripe()).getFirst());
+        assertThat(repeated.text("provider_refund_id"))
+                .isEqualTo(STRIPE.refundIds(payment.atStripe()).getFirst());
         assertThat(ask(payment, 2_000).text("code")).isEqualTo("operation_key_conflict");
 
         assertThat(asCallerSeesIt(payment)).doesNotContain(NAME);

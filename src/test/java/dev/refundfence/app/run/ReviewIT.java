@@ -1,6 +1,5 @@
 package dev.refundfence.app.run;
 
-import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller.Response;
@@ -45,7 +44,8 @@ class ReviewIT {
         shop.awaitState("odd-1", "manual_review");
 
         assertThat(listed()).contains("odd-1", "\"amount_minor\":1500");
-        String id = operators.get(REFUND).body().requiredAt("/refund/provider_key").asString();
+        String id =
+                operators.get(REFUND).body().requiredAt("/refund/provider_key").asString();
         Response proposal = operators.propose(
                 SCOPE, "odd-1", "confirm_succeeded", ",\"moved_minor\":1500,\"provider_refund_id\":\"" + id + "\"");
         assertThat(proposal.text("status")).isEqualTo("awaiting_approval");

@@ -87,11 +87,13 @@ class UpgradeIT {
     void two_builds_share_the_refunds_in_flight_and_each_is_paid_once_without_a_person() throws Exception {
         List<RefundClient> clients = instances.stream().map(this::client).toList();
         var caller = CompletableFuture.supplyAsync(
-                () -> requestRefunds(clients), task -> Thread.ofPlatform().daemon().start(task));
+                () -> requestRefunds(clients),
+                task -> Thread.ofPlatform().daemon().start(task));
         List<String> begunByOld = pendingAtStripe("old");
 
         guide.run(Guide.block("upgrade", "jar migrate"));
-        assertThat(scene.query("SELECT MAX(version) FROM flyway_schema_history")).isEqualTo("1.1");
+        assertThat(scene.query("SELECT MAX(version) FROM flyway_schema_history"))
+                .isEqualTo("1.1");
         replaceInTurn(NEW);
         complete(begunByOld);
         assertThat(guide.run(Guide.block("upgrade", NEW + " verify"))).contains("our records are consistent");
@@ -141,7 +143,8 @@ class UpgradeIT {
         variables.put("SERVER_PORT", "" + port);
         variables.put("MANAGEMENT_SERVER_PORT", "" + managementPort);
         List<String> arguments = List.of("-jar", "" + Jars.unpack(folder.resolve(jar), folder), "serve");
-        var instance = new Instance(PROGRESS, new Instance.Recipe(jar, arguments, variables, port, managementPort, log));
+        var instance =
+                new Instance(PROGRESS, new Instance.Recipe(jar, arguments, variables, port, managementPort, log));
         instance.start();
         return instance;
     }
@@ -154,7 +157,9 @@ class UpgradeIT {
         for (String name : names) {
             scene.stripe.setInitialStatus("pi_" + name, "pending");
             scene.request(scene.http, name);
-            scene.await("the send of " + name, () -> !scene.stripe.moved("pi_" + name).isEmpty());
+            scene.await(
+                    "the send of " + name,
+                    () -> !scene.stripe.moved("pi_" + name).isEmpty());
         }
         return names;
     }

@@ -66,7 +66,8 @@ class UploadedFilesIT {
         assertThat(SharedStack.STRIPE.moved("pi_upload_1")).containsExactly(4_500L);
         assertThat(SharedStack.STRIPE.moved("pi_upload_2")).containsExactly(1_250L);
         assertThat(SharedStack.STRIPE.moved("pi_upload_3")).containsExactly(150L);
-        var caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, STACK.client().secret());
+        var caller =
+                new OrdersCaller(STACK.applicationUrl(), SCOPE, STACK.client().secret());
         assertThat(caller.get("/v1/refunds?batch_id=" + id(paid)).raw().body())
                 .contains("upload_1", "upload_2")
                 .doesNotContain("upload_3");

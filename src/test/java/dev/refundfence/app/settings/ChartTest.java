@@ -264,8 +264,8 @@ class ChartTest {
 
     @Test
     void network_policy_opens_each_port_only_to_its_peers() throws Exception {
-        JsonNode values = yaml(Files.readString(Folders.home().resolve(EVERY_VALUE_FILE)))
-                .path("networkPolicy");
+        JsonNode values =
+                yaml(Files.readString(Folders.home().resolve(EVERY_VALUE_FILE))).path("networkPolicy");
         Map<String, JsonNode> objects = rendered(EVERY_VALUE);
         Map<String, JsonNode> withoutPrometheus = rendered(
                 EVERY_VALUE, "--set=serviceMonitor.enabled=false", "--set-json=networkPolicy.managementFrom=[]");
@@ -295,8 +295,11 @@ class ChartTest {
         write(
                 "etc/refunds/settings.yml",
                 objects.get("ConfigMap/refunds").at("/data/settings.yml").asString());
-        for (String key :
-                List.of("refunds.db.password", "refunds.clients.shop.secrets", "refunds.providers.ledger.secret", "refunds.desk.session-key")) {
+        for (String key : List.of(
+                "refunds.db.password",
+                "refunds.clients.shop.secrets",
+                "refunds.providers.ledger.secret",
+                "refunds.desk.session-key")) {
             write("run/secrets/refunds/" + key, secret + "\n");
         }
         write("run/secrets/refunds/password-of-ann", "{noop}" + secret + "\n");

@@ -35,10 +35,14 @@ class RefundsPropertiesTest {
     private static final String STRIPE = "refunds.providers.stripe.";
 
     private static final Map<String, String> WORKING = Map.of(
-            "refunds.db.url", "jdbc:mysql://h:3306/refunds",
-            "refunds.db.user", "app",
-            "refunds.desk.session-key", "k".repeat(32),
-            "refunds.providers.ledger.secret", "s".repeat(32));
+            "refunds.db.url",
+            "jdbc:mysql://h:3306/refunds",
+            "refunds.db.user",
+            "app",
+            "refunds.desk.session-key",
+            "k".repeat(32),
+            "refunds.providers.ledger.secret",
+            "s".repeat(32));
 
     @Test
     void defaults_are_the_documented_ones_and_have_no_fault() {

@@ -1,6 +1,5 @@
 package dev.refundfence.store.batch;
 
-import java.util.Objects;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
@@ -27,6 +26,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;

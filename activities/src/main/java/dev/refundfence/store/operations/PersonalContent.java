@@ -80,7 +80,10 @@ public final class PersonalContent {
                     PROVIDER_OBSERVATIONS,
                     Orphans.IS_OPEN,
                     List.of(
-                            link(List.of(REFUND_JOBS), IS_REFUNDS_PAYMENT, REFUND_JOBS.ID.eq(PROVIDER_OBSERVATIONS.JOB_ID)),
+                            link(
+                                    List.of(REFUND_JOBS),
+                                    IS_REFUNDS_PAYMENT,
+                                    REFUND_JOBS.ID.eq(PROVIDER_OBSERVATIONS.JOB_ID)),
                             link(
                                     List.of(REFUND_JOBS, OBSERVATION_MATCHES),
                                     IS_REFUNDS_PAYMENT,
@@ -248,7 +251,8 @@ public final class PersonalContent {
 
         int erase(DSLContext sql, List<Record> rows) {
             String call = "CALL erase_" + table.getName() + "(" + PlainSql.parameters(key().size()) + ")";
-            rows.forEach(row -> PlainSql.execute(sql, call, key().stream().map(row::get).toArray()));
+            rows.forEach(row ->
+                    PlainSql.execute(sql, call, key().stream().map(row::get).toArray()));
             return rows.size();
         }
     }

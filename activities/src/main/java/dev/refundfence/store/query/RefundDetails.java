@@ -1,9 +1,9 @@
 package dev.refundfence.store.query;
 
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Hold;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;

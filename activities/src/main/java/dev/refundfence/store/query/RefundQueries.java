@@ -61,8 +61,7 @@ public final class RefundQueries {
 
     /** The refund; null if this caller has none with that key. */
     public @Nullable Ordered find(RefundKey key) {
-        return transactions.read(
-                sql -> selectRefund(sql)
+        return transactions.read(sql -> selectRefund(sql)
                 .from(REFUND_JOBS)
                 .where(Jobs.is(key), VisibleCallers.condition(REFUND_JOBS.SCOPE))
                 .fetchOne(RefundQueries::ordered));

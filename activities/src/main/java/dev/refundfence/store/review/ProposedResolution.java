@@ -1,6 +1,5 @@
 package dev.refundfence.store.review;
 
-import java.util.Objects;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
@@ -16,6 +15,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.review.Proposal.Details;
 import java.time.Instant;
+import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 

@@ -190,7 +190,12 @@ public final class Reviews {
                             .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
                             .leftJoin(REFUND_JOBS)
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
-                    .where(CASES.ACCEPTED.isFalse(), CASES.REASON.eq(reason.word()), inReview.not(), whichCases, visible)
+                    .where(
+                            CASES.ACCEPTED.isFalse(),
+                            CASES.REASON.eq(reason.word()),
+                            inReview.not(),
+                            whichCases,
+                            visible)
                     .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
                     .limit(WaitingRefunds.MOST));
         }

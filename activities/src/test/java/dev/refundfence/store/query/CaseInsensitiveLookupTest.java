@@ -28,7 +28,8 @@ class CaseInsensitiveLookupTest {
         return length == 0
                 ? List.of("")
                 : idsUpTo(length - 1).stream()
-                        .flatMap(id -> Stream.of("", "-", "A", "B", "_", "a", "b").map(id::concat))
+                        .flatMap(id ->
+                                Stream.of("", "-", "A", "B", "_", "a", "b").map(id::concat))
                         .distinct()
                         .toList();
     }

@@ -125,8 +125,7 @@ class ComposeTest {
         assertThat(Compose.secrets(file, folder.resolve("log"))).isEqualTo(made);
         assertThat(Files.readAllLines(file)).contains("STACK_GRAFANA_PORT=3001");
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-        String required =
-                "(\\{noop})?\\$\\{(" + String.join("|", made.keySet()) + "):\\?run deploy/make-secrets}";
+        String required = "(\\{noop})?\\$\\{(" + String.join("|", made.keySet()) + "):\\?run deploy/make-secrets}";
         for (Map<String, Object> service : services.values()) {
             assertThat(map(service.getOrDefault("environment", Map.of())).entrySet())
                     .filteredOn(variable -> variable.getKey().matches(".*(PASSWORD|SECRET).*"))
@@ -134,9 +133,7 @@ class ComposeTest {
                     .doesNotHaveDuplicates()
                     .allMatch(value -> value.matches(required));
         }
-        assertThat(Folders.home().resolve("deploy/schemas.sh"))
-                .content()
-                .doesNotContainPattern("IDENTIFIED BY '[^$]");
+        assertThat(Folders.home().resolve("deploy/schemas.sh")).content().doesNotContainPattern("IDENTIFIED BY '[^$]");
     }
 
     @Test

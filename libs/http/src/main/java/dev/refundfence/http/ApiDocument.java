@@ -136,7 +136,8 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
 
     private static void writeInSnakeCase(Schema<?> schema) {
         for (String name : List.copyOf(schema.getProperties().keySet())) {
-            schema.addProperty(StrictJson.snakeCase(name), schema.getProperties().remove(name));
+            schema.addProperty(
+                    StrictJson.snakeCase(name), schema.getProperties().remove(name));
         }
     }
 

@@ -138,7 +138,17 @@ class RefundDataConverterTest {
         Stream.of(
                         RefundOrder.of("shop", "order-1", "pay-1", 1250, "EUR"),
                         new RefundOrder(
-                                "shop", "order-1", "pay-1", 1250, "EUR", "broken", Map.of("a", "b"), true, null, null, null),
+                                "shop",
+                                "order-1",
+                                "pay-1",
+                                1250,
+                                "EUR",
+                                "broken",
+                                Map.of("a", "b"),
+                                true,
+                                null,
+                                null,
+                                null),
                         new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
                         new StatusWorkflow.StatusOrder("shop", "order-1", "nonce", 0, "signature"),
                         new RefundResult("succeeded", "re_1", null),
