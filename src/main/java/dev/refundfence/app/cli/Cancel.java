@@ -1,7 +1,8 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.app.cli.call.Reply;
+import static dev.refundfence.app.cli.ApiClient.encode;
+
+import tools.jackson.databind.JsonNode;
 import dev.refundfence.app.text.Cells;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -18,9 +19,7 @@ final class Cancel extends PrintingCommand {
 
     @Override
     public Integer call() {
-        Reply reply = ClientLogin.find(System.getenv(), LocalStack.folder())
-                .connection()
-                .sendExpectingSuccess(new Call("POST", "/v1/refunds/" + Call.part(key) + "/cancel", ""));
-        return print(reply.body(), () -> Cells.fields(out(), reply.json()));
+        JsonNode refund = ApiClient.forCaller().post("/refunds/" + encode(key) + "/cancel", null);
+        return print(refund, () -> Cells.fields(out(), refund));
     }
 }

@@ -15,7 +15,6 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WholeDollars;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +46,7 @@ final class CheckCommand extends PrintingCommand {
             mixinStandardHelpOptions = true,
             description = "Checks a provider against your own test account.",
             subcommands = CheckCommand.class)
-    static final class Parent {}
+    static final class ProviderGroup {}
 
     private static final int LAST_PORT = 65_535;
 
@@ -110,12 +109,12 @@ final class CheckCommand extends PrintingCommand {
         List<Finding> findings;
         if (gateway.contract().goesByDifference()) {
             Money amount = captured(gateway);
-            say("This refunds " + (gateway.contract().terms().partial() ? "the smallest coin" : "all") + where);
-            findings = new DifferenceCheck(gateway, subject, amount, step -> say("  " + step)).run();
+            printProgress("This refunds " + (gateway.contract().terms().partial() ? "the smallest coin" : "all") + where);
+            findings = new DifferenceCheck(gateway, subject, amount, step -> printProgress("  " + step)).run();
         } else {
-            say("This makes two tiny refunds" + where);
-            try (WebhookListener listener = listen(type, settings)) {
-                findings = new ProviderCheck(gateway, subject, step -> say("  " + step)).run(listener);
+            printProgress("This makes two tiny refunds" + where);
+            try (WebhookListener listener = webhookListener(type, settings)) {
+                findings = new ProviderCheck(gateway, subject, step -> printProgress("  " + step)).run(listener);
             }
         }
         print(
@@ -136,9 +135,9 @@ final class CheckCommand extends PrintingCommand {
                     "--captured must be the payment's amount in minor units, such as 150000 for NT$1,500");
         }
         var amount = new Money(captured, Objects.requireNonNullElse(currency, WholeDollars.TWD));
-        String fault = gateway.contract().terms().fault(amount);
-        if (fault != null) {
-            throw new IllegalArgumentException("--captured: " + fault);
+        String validationError = gateway.contract().terms().fault(amount);
+        if (validationError != null) {
+            throw new IllegalArgumentException("--captured: " + validationError);
         }
         return amount;
     }
@@ -149,7 +148,7 @@ final class CheckCommand extends PrintingCommand {
         return SettingsCheck.provider(Binder.get(environment), name);
     }
 
-    private @Nullable WebhookListener listen(ProviderType type, ProviderSettings settings) {
+    private @Nullable WebhookListener webhookListener(ProviderType type, ProviderSettings settings) {
         if (port == null) {
             return null;
         }
@@ -172,12 +171,5 @@ final class CheckCommand extends PrintingCommand {
                                 finding.verdict().name().toLowerCase(Locale.ROOT),
                                 Json.quoted(finding.text())))
                 .collect(Collectors.joining(",", "{\"type\":" + Json.quoted(type.name()) + ",\"findings\":[", "]}"));
-    }
-
-    // Not on standard output, which may be read as JSON.
-    private void say(String line) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(Cells.clean(line));
-        err.flush();
     }
 }

@@ -1,16 +1,10 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.app.cli.call.Connection;
-import dev.refundfence.app.cli.call.SignedRequests;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 
 /**
  * A caller's credentials and the application's address. They come from the environment or the running stack, never
@@ -37,18 +31,12 @@ record ClientLogin(String url, String scope, String secret) {
                         + ", or start a stack with ./refunds up, which has a caller"));
     }
 
-    Connection connection() {
-        return new Connection(url, new SignedRequests(signer()));
-    }
-
-    /** Signs a call whose body is not in memory. {@code sha256}: of that body; null for none. */
-    void sign(Call call, byte @Nullable [] sha256, HttpHeaders headers) {
-        signer().sign(Signable.ofHash(call.method(), URI.create(url + call.path()), sha256, null))
-                .forEach(headers::set);
-    }
-
-    private Signer signer() {
-        return new Signer(scope, SigningSecret.of(secret));
+    ApiClient apiClient() {
+        var signer = new Signer(scope, SigningSecret.of(secret));
+        return new ApiClient(url, "/v1", (headers, method, address, bodySha256) -> {
+            signer.sign(Signable.ofHash(method.name(), address, bodySha256, null))
+                    .forEach(headers::set);
+        });
     }
 
     /** Omits the secret. */

@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Call;
+import static dev.refundfence.app.cli.ApiClient.encode;
+
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,9 +27,9 @@ final class Erase extends PrintingCommand {
 
     @Override
     public Integer call() {
-        JsonNode answer = OperatorClient.ofEnvironment()
+        JsonNode answer = ApiClient.forOperator()
                 .post(
-                        "/payments/" + Call.part(scope) + "/" + Call.part(paymentId) + "/erase",
+                        "/payments/" + encode(scope) + "/" + encode(paymentId) + "/erase",
                         Map.of("reason", reason));
         return print(
                 answer,

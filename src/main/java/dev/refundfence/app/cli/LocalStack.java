@@ -31,7 +31,7 @@ public final class LocalStack {
         }
     }
 
-    private static final String LOGINS = "logins.properties";
+    private static final String LOGINS_FILE = "logins.properties";
 
     private final Path folder;
     private final Properties state;
@@ -57,12 +57,12 @@ public final class LocalStack {
                 folder.resolveSibling("demo").toFile().listFiles(File::isDirectory), new File[0]);
         return Stream.concat(
                         Stream.of(folder), Stream.of(demos).map(File::toPath).sorted(Comparator.reverseOrder()))
-                .flatMap(candidate -> owned(candidate).stream())
+                .flatMap(candidate -> ifOwnerIsAlive(candidate).stream())
                 .findFirst();
     }
 
     /** Empty unless the process that owns the stack in this folder is alive. */
-    private static Optional<LocalStack> owned(Path folder) {
+    private static Optional<LocalStack> ifOwnerIsAlive(Path folder) {
         Properties state = read(folder.resolve("stack.properties"));
         if (state.isEmpty()) {
             return Optional.empty();
@@ -70,7 +70,7 @@ public final class LocalStack {
         // Process ids are reused, so the start time must match too.
         return ProcessHandle.of(Long.parseLong(state.getProperty("pid", "0")))
                 .filter(ProcessHandle::isAlive)
-                .filter(owner -> startOf(owner) == Long.parseLong(state.getProperty("started-at", "0")))
+                .filter(owner -> startTimeOf(owner) == Long.parseLong(state.getProperty("started-at", "0")))
                 .map(owner -> new LocalStack(folder, state));
     }
 
@@ -103,14 +103,14 @@ public final class LocalStack {
     }
 
     Optional<DatabaseLogin> database() {
-        Properties all = read(folder.resolve(LOGINS));
+        Properties all = read(folder.resolve(LOGINS_FILE));
         return Optional.ofNullable(all.getProperty("database.url"))
                 .map(url ->
                         new DatabaseLogin(url, all.getProperty("database.user"), all.getProperty("database.password")));
     }
 
     private List<Login> logins(String kind) {
-        Properties all = read(folder.resolve(LOGINS));
+        Properties all = read(folder.resolve(LOGINS_FILE));
         return all.stringPropertyNames().stream()
                 .filter(name -> name.startsWith(kind))
                 .sorted()
@@ -131,7 +131,7 @@ public final class LocalStack {
     }
 
     /** Must match {@code StackState.startOf}: ticks since boot on Linux, elsewhere epoch milliseconds. */
-    private static long startOf(ProcessHandle process) {
+    private static long startTimeOf(ProcessHandle process) {
         try {
             String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
             return Long.parseLong(stat.replaceFirst("(?s).*\\) ", "").split(" ", -1)[19]);

@@ -1,7 +1,5 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.NoResponseException;
-import dev.refundfence.app.cli.call.RefusedException;
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
@@ -35,7 +33,7 @@ import picocli.CommandLine.Spec;
             ProviderCommand.Resume.class,
             ProviderCommand.RateLimit.class,
             WebhookGapCommand.class,
-            CheckCommand.Parent.class,
+            CheckCommand.ProviderGroup.class,
             Unwedge.class,
             Verify.class,
             Erase.class,
@@ -78,7 +76,7 @@ public final class Main implements Runnable {
     /** The command line as {@link #main} runs it. */
     public static CommandLine commandLine() {
         CommandLine line = new CommandLine(new Main());
-        line.setExecutionExceptionHandler(Main::explain);
+        line.setExecutionExceptionHandler(Main::handleException);
         // A reason or a key may begin with @.
         line.setExpandAtFiles(false);
         // Its --key=value settings look like options.
@@ -93,7 +91,7 @@ public final class Main implements Runnable {
     }
 
     /** Prints a short message for an error that the user can fix, and a stack trace for any other. */
-    private static int explain(Exception e, CommandLine line, CommandLine.ParseResult parsed) {
+    private static int handleException(Exception e, CommandLine line, CommandLine.ParseResult parsed) {
         PrintWriter err = line.getErr();
         return switch (e) {
             case NoResponseException missing -> printError(err, missing.getMessage(), ExitStatus.SERVICE_MISSING);
@@ -102,11 +100,11 @@ public final class Main implements Runnable {
             default ->
                 StartRefusedException.within(e)
                         .map(failure -> printError(err, failure.getMessage(), failure.getExitCode()))
-                        .orElseGet(() -> unexpected(e, err));
+                        .orElseGet(() -> printStackTrace(e, err));
         };
     }
 
-    private static int unexpected(Exception e, PrintWriter err) {
+    private static int printStackTrace(Exception e, PrintWriter err) {
         e.printStackTrace(err);
         return ExitStatus.WRONG;
     }

@@ -1,6 +1,5 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Connection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
@@ -53,15 +52,11 @@ record OperatorLogin(String url, String name, String authorization) {
                 url, name, "Basic " + HttpHeaders.encodeBasicAuth(name, password, StandardCharsets.UTF_8));
     }
 
-    Connection connection() {
-        return new Connection(url, (request, body, next) -> {
-            addTo(request.getHeaders());
-            return next.execute(request, body);
-        });
-    }
-
-    void addTo(HttpHeaders headers) {
-        headers.set(HttpHeaders.AUTHORIZATION, authorization);
+    ApiClient apiClient() {
+        return new ApiClient(
+                url,
+                "/operator/v1",
+                (headers, method, address, bodySha256) -> headers.set(HttpHeaders.AUTHORIZATION, authorization));
     }
 
     /** Omits the credentials. */

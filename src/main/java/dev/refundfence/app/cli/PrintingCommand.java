@@ -1,5 +1,6 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.text.Cells;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,5 +30,12 @@ abstract class PrintingCommand implements Callable<Integer> {
 
     PrintWriter out() {
         return spec.commandLine().getOut();
+    }
+
+    /** Prints to standard error, because a script may read standard output as JSON. */
+    void printProgress(String line) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(Cells.clean(line));
+        err.flush();
     }
 }

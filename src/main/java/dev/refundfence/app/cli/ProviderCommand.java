@@ -1,8 +1,8 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Call;
+import static dev.refundfence.app.cli.ApiClient.encode;
+
 import dev.refundfence.app.text.Cells;
-import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,20 +19,20 @@ abstract class ProviderCommand extends PrintingCommand {
     private String provider;
 
     /** The controls to change; empty to only show them. */
-    abstract Map<String, Object> change();
+    abstract Map<String, Object> changedControls();
 
     /** Sends a change that is not empty, and returns the new controls. */
-    JsonNode send(OperatorClient api, String path, Map<String, Object> change) {
-        return api.put(path, change);
+    JsonNode update(ApiClient api, String path, Map<String, Object> changedControls) {
+        return api.put(path, changedControls);
     }
 
     @Override
     public Integer call() {
-        Map<String, Object> change = change();
-        String path = "/providers/" + Call.part(provider);
-        OperatorClient api = OperatorClient.ofEnvironment();
-        JsonNode now = change.isEmpty() ? api.get(path) : send(api, path, change);
-        return print(now, () -> Cells.fields(out(), now));
+        Map<String, Object> changedControls = changedControls();
+        String path = "/providers/" + encode(provider);
+        ApiClient api = ApiClient.forOperator();
+        JsonNode controls = changedControls.isEmpty() ? api.get(path) : update(api, path, changedControls);
+        return print(controls, () -> Cells.fields(out(), controls));
     }
 
     @Command(
@@ -46,7 +46,7 @@ abstract class ProviderCommand extends PrintingCommand {
         private String reason;
 
         @Override
-        Map<String, Object> change() {
+        Map<String, Object> changedControls() {
             return Map.of("sends_paused", true, "reason", reason);
         }
     }
@@ -82,7 +82,7 @@ abstract class ProviderCommand extends PrintingCommand {
         private @Nullable String notRestoredSince;
 
         @Override
-        Map<String, Object> change() {
+        Map<String, Object> changedControls() {
             return Map.of(
                     "sends_paused",
                     false,
@@ -95,19 +95,17 @@ abstract class ProviderCommand extends PrintingCommand {
         }
 
         @Override
-        JsonNode send(OperatorClient api, String path, Map<String, Object> change) {
-            JsonNode seen = api.get(path);
-            Map<String, Object> body = new HashMap<>(change);
+        JsonNode update(ApiClient api, String path, Map<String, Object> changedControls) {
+            JsonNode current = api.get(path);
+            Map<String, Object> body = new HashMap<>(changedControls);
             if (notRestoredSince != null) {
                 body.put("not_restored_since", notRestoredSince);
             }
-            if (seen.path("sends_paused").asBoolean()) {
-                body.put("changed_at", seen.path("changed_at").asString());
-                // Not on standard output, which may be read as JSON.
-                PrintWriter err = spec.commandLine().getErr();
-                err.println("Lifting this pause:");
-                Cells.fields(err, seen);
-                err.flush();
+            if (current.path("sends_paused").asBoolean()) {
+                body.put("changed_at", current.path("changed_at").asString());
+                printProgress("Lifting this pause:");
+                Cells.fields(spec.commandLine().getErr(), current);
+                spec.commandLine().getErr().flush();
             }
             return api.put(path, body);
         }
@@ -131,7 +129,7 @@ abstract class ProviderCommand extends PrintingCommand {
         private @Nullable String reason;
 
         @Override
-        Map<String, Object> change() {
+        Map<String, Object> changedControls() {
             if (callsPerSecond == null) {
                 return Map.of();
             }

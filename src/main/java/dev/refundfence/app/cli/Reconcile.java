@@ -1,16 +1,13 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.app.cli.call.RefusedException;
-import dev.refundfence.app.cli.call.Reply;
+import static dev.refundfence.app.cli.ApiClient.encode;
+
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
-import dev.refundfence.app.text.Cells;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.settlement.SettlementFile;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 final class Reconcile extends PrintingCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final int POLLS_PER_LINE = 5;
+    private static final int POLLS_PER_PROGRESS_LINE = 5;
 
     // Smaller files need no word of progress.
     private static final long LARGE_FILE_BYTES = 1_000_000;
@@ -65,7 +62,7 @@ final class Reconcile extends PrintingCommand {
             names = "--explain",
             paramLabel = "REFUND_ID",
             description = "Close this refund's open difference; may be repeated. Books nothing.")
-    private List<String> explained = new ArrayList<>();
+    private List<String> refundIdsToExplain = new ArrayList<>();
 
     @Option(names = "--reason", description = "With --explain: what you found out.")
     private @Nullable String reason;
@@ -75,19 +72,19 @@ final class Reconcile extends PrintingCommand {
         checkOptions();
         InputFile input = InputFile.of(file);
         boolean isLarge = input.size() > LARGE_FILE_BYTES;
-        OperatorClient api = OperatorClient.ofEnvironment();
+        ApiClient api = ApiClient.forOperator();
         if (isLarge) {
             // A refusal that comes while a large body is being sent would be lost.
-            api.get("/providers/" + Call.part(provider));
-            say("checking " + input.size() / 1_000_000 + " MB");
+            api.get("/providers/" + encode(provider));
+            printProgress("checking " + input.size() / 1_000_000 + " MB");
         }
-        String path = await(api, bring(api, input));
+        String path = awaitStatement(api, upload(api, input));
         if (isLarge) {
-            say("making the statement");
+            printProgress("making the statement");
         }
         JsonNode statement = statement(api, path);
         if (reason != null) {
-            explain(api, path, statement, reason);
+            saveExplanations(api, path, statement, reason);
             statement = statement(api, path);
         }
         print(statement, new StatementText(out(), statement)::print);
@@ -96,7 +93,7 @@ final class Reconcile extends PrintingCommand {
 
     /** Before the file is sent, because exit status 2 promises that nothing was stored. */
     private void checkOptions() {
-        if (explained.isEmpty() != (reason == null)) {
+        if (refundIdsToExplain.isEmpty() != (reason == null)) {
             throw new IllegalArgumentException("--explain and --reason go together");
         }
         try {
@@ -107,21 +104,11 @@ final class Reconcile extends PrintingCommand {
         }
     }
 
-    private JsonNode bring(OperatorClient api, InputFile input) {
-        return checked(
-                api,
-                api.upload(
-                        "/settlements/" + Call.part(provider) + "?force=" + force + Call.parameter("name", input.name())
-                                + (refunds == null ? "" : "&refunds=" + refunds),
-                        input.path()));
-    }
-
-    private JsonNode statement(OperatorClient api, String path) {
-        return api.successOf(api.getSlowly(path + "/statement" + (since == null ? "" : "?since=" + Call.part(since))));
-    }
-
-    /** Wrong input must not have the exit status of an open difference. */
-    private static JsonNode checked(OperatorClient api, Reply reply) {
+    private JsonNode upload(ApiClient api, InputFile input) throws IOException {
+        String path = "/settlements/" + encode(provider) + "?force=" + force + "&name=" + encode(input.name())
+                + (refunds == null ? "" : "&refunds=" + refunds);
+        Reply reply = api.upload(path, input, sent -> {});
+        // A refused file gets exit status 2 through IllegalArgumentException, because 1 means an open difference.
         if (reply.code().equals(OperatorProblem.FILE_DOUBTFUL.word())) {
             throw new IllegalArgumentException(reply.detail() + ". If the file is right, add --force");
         }
@@ -129,31 +116,36 @@ final class Reconcile extends PrintingCommand {
                 && !reply.code().isEmpty()) {
             throw new IllegalArgumentException(reply.detail());
         }
-        return api.successOf(reply);
+        return api.requireSuccess(reply);
+    }
+
+    private JsonNode statement(ApiClient api, String path) {
+        String query = since == null ? "" : "?since=" + encode(since);
+        return api.requireSuccess(api.download(path + "/statement" + query, null));
     }
 
     /** Returns the file's path in the API once it has a statement. */
-    private String await(OperatorClient api, JsonNode brought) throws InterruptedException {
-        String path = "/settlements/" + brought.path("id").asLong();
-        JsonNode now = brought;
-        for (int polls = 0; !now.path("state").asString().equals(SettlementFile.DONE); polls++) {
-            if (now.path("state").asString().equals(SettlementFile.INTERRUPTED)) {
+    private String awaitStatement(ApiClient api, JsonNode uploaded) throws InterruptedException {
+        String path = "/settlements/" + uploaded.path("id").asLong();
+        JsonNode current = uploaded;
+        for (int polls = 0; !current.path("state").asString().equals(SettlementFile.DONE); polls++) {
+            if (current.path("state").asString().equals(SettlementFile.INTERRUPTED)) {
                 throw new RefusedException(
                         "the application stopped storing the file, and none of it counts; run the same command again");
             }
-            if (polls % POLLS_PER_LINE == 0) {
-                say(now.path("state").asString() + ": " + now.path("lines_done").asLong() + " of "
-                        + now.path("content").path("refund_lines").asLong() + " refund lines");
+            if (polls % POLLS_PER_PROGRESS_LINE == 0) {
+                printProgress(current.path("state").asString() + ": " + current.path("lines_done").asLong() + " of "
+                        + current.path("content").path("refund_lines").asLong() + " refund lines");
             }
             Thread.sleep(POLL_INTERVAL);
-            now = api.get(path);
+            current = api.get(path);
         }
         return path;
     }
 
-    private void explain(OperatorClient api, String path, JsonNode statement, String why) {
+    private void saveExplanations(ApiClient api, String path, JsonNode statement, String why) {
         List<Map<String, Object>> explanations = new ArrayList<>();
-        for (String id : explained) {
+        for (String id : refundIdsToExplain) {
             List<JsonNode> found = statement
                     .path("differences")
                     .valueStream()
@@ -174,11 +166,5 @@ final class Reconcile extends PrintingCommand {
                             why)));
         }
         explanations.forEach(explanation -> api.post(path + "/explanations", explanation));
-    }
-
-    private void say(String progress) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(Cells.clean(progress));
-        err.flush();
     }
 }

@@ -1,10 +1,8 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Call;
-import dev.refundfence.app.cli.call.Connection;
-import dev.refundfence.app.cli.call.NoResponseException;
-import dev.refundfence.app.cli.call.RefusedException;
-import dev.refundfence.app.cli.call.Reply;
+import static dev.refundfence.app.cli.ApiClient.encode;
+
+import org.springframework.http.HttpMethod;
 import dev.refundfence.app.text.Cells;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
@@ -26,7 +24,6 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +31,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Uploads a file as a batch, and follows it to its result (docs/how-to/submit-files.md). The service keeps all state. */
 @Command(
@@ -56,7 +52,7 @@ final class Submit implements Callable<Integer> {
     private static final Duration SLOWEST_POLL = Duration.ofSeconds(2);
     private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(5);
     private static final int LINES_SHOWN = 20;
-    private static final Set<String> NEEDS_ANOTHER_APPROVER = Set.of("own_batch", "role_missing");
+    private static final Set<String> CODES_FOR_ANOTHER_APPROVER = Set.of("own_batch", "role_missing");
 
     @Spec
     private CommandSpec spec;
@@ -81,34 +77,22 @@ final class Submit implements Callable<Integer> {
     @Option(names = "--result", paramLabel = "FILE", description = "Where to save the result (FILE.result.csv).")
     private @Nullable Path result;
 
-    /** Authenticates a request whose body is not in memory. {@code sha256}: of that body; null for none. */
-    private interface Credentials {
-        void add(Call call, byte @Nullable [] sha256, HttpHeaders headers);
-    }
-
-    /** The batches of the callers' API or of the operator API, which have the same requests under {@code path}. */
-    private record Api(Connection connection, String path, Credentials credentials) {
-        JsonNode get(String rest) {
-            return connection.sendExpectingSuccess(Call.get(path + rest)).json();
-        }
-    }
-
     @Override
     public Integer call() throws IOException, InterruptedException {
         InputFile input = InputFile.of(file);
-        Api api = logIn();
+        ApiClient api = scope == null ? ApiClient.forCaller() : ApiClient.forOperator();
         Reply uploaded = upload(api, input);
-        JsonNode batch = api.connection().requireSuccess(uploaded).json();
+        JsonNode batch = api.requireSuccess(uploaded);
         boolean isNew = uploaded.status() == 201;
         print("batch " + batch.path("id") + ": " + batch.path("lines") + " lines" + (isNew ? "" : ", uploaded before"));
 
-        batch = watch(
+        batch = pollWhile(
                 api,
                 batch,
                 "checking",
-                now -> is(now, "checking"),
+                now -> hasState(now, "checking"),
                 now -> now.path("checked_lines").asLong());
-        if (is(batch, "checked")) {
+        if (hasState(batch, "checked")) {
             printPreview(api, batch);
             boolean mayStart = scope == null ? !batch.path("needs_approval").asBoolean() : !isNew;
             if (mayStart && isConfirmed(batch)) {
@@ -118,43 +102,30 @@ final class Submit implements Callable<Integer> {
                         mayStart
                                 ? "nothing was paid; to start the batch, run this again with --yes"
                                         + (looksRepeated(batch) ? " --pay-repeats" : "")
-                                : awaitsApproval(batch));
+                                : approvalNeededText(batch));
             }
         }
-        batch = watch(
-                api, batch, "paying", Submit::isMoving, now -> now.path("lines").asLong() - count(now, "waiting"));
-        return finish(api, batch);
+        batch = pollWhile(
+                api, batch, "paying", Submit::progressesUnattended, now -> now.path("lines").asLong() - linesWithOutcome(now, "waiting"));
+        return reportResult(api, batch);
     }
 
-    private Api logIn() {
-        if (scope == null) {
-            ClientLogin caller = ClientLogin.find(System.getenv(), LocalStack.folder());
-            return new Api(caller.connection(), "/v1/batches", caller::sign);
-        }
-        OperatorLogin operator = OperatorLogin.find(System.getenv(), LocalStack.folder());
-        return new Api(
-                operator.connection(), "/operator/v1/batches", (call, sha256, headers) -> operator.addTo(headers));
-    }
-
-    private Reply upload(Api api, InputFile input) throws IOException {
+    private Reply upload(ApiClient api, InputFile input) throws IOException {
         // A refusal of the login that comes while a large body is being sent would be lost.
-        api.get("?limit=1");
-        byte[] sha256 = input.sha256();
-        Call call =
-                new Call("POST", api.path() + "?name=" + Call.part(input.name()) + Call.parameter("scope", scope), "");
+        api.get("/batches?limit=1");
+        String path = "/batches?name=" + encode(input.name()) + (scope == null ? "" : "&scope=" + encode(scope));
         Reply reply;
         try (Bar bar = new Bar("uploading bytes", input.size())) {
-            reply = api.connection()
-                    .upload(call, input.path(), headers -> api.credentials().add(call, sha256, headers), bar::reach);
+            reply = api.upload(path, input, bar::reach);
         }
         if (reply.status() == 413 || reply.status() == 422) {
             throw new IllegalArgumentException(reply.code() + ": " + reply.detail());
         }
-        return answered(reply);
+        return requireFinalAnswer(reply);
     }
 
     /** Throws {@link NoResponseException} if the same request may succeed later. */
-    private static Reply answered(Reply reply) {
+    private static Reply requireFinalAnswer(Reply reply) {
         if (reply.status() >= 500 || reply.status() == 429 || reply.code().equals("replayed_request")) {
             throw new NoResponseException(
                     "status " + reply.status() + " " + reply.detail() + "; run the same command again");
@@ -163,25 +134,25 @@ final class Submit implements Callable<Integer> {
     }
 
     /** Reads the batch again and again while {@code goesOn}, also through a restart of the service. Returns it as it is then. */
-    private static JsonNode watch(
-            Api api, JsonNode first, String task, Predicate<JsonNode> goesOn, ToLongFunction<JsonNode> done)
+    private static JsonNode pollWhile(
+            ApiClient api, JsonNode first, String task, Predicate<JsonNode> condition, ToLongFunction<JsonNode> done)
             throws InterruptedException {
-        if (!goesOn.test(first)) {
+        if (!condition.test(first)) {
             return first;
         }
         JsonNode batch = first;
         long answeredAt = System.nanoTime();
         try (Bar bar = new Bar(task, first.path("lines").asLong())) {
             for (long pause = FIRST_POLL.toMillis();
-                    goesOn.test(batch);
+                    condition.test(batch);
                     pause = Math.min(2 * pause, SLOWEST_POLL.toMillis())) {
                 Thread.sleep(pause);
                 try {
-                    Reply reply = answered(api.connection().send(Call.get(api.path() + "/" + first.path("id"))));
-                    batch = api.connection().requireSuccess(reply).json();
+                    Reply reply = requireFinalAnswer(api.send(HttpMethod.GET, "/batches/" + first.path("id"), null));
+                    batch = api.requireSuccess(reply);
                     answeredAt = System.nanoTime();
                     bar.reach(done.applyAsLong(batch));
-                    bar.say(is(batch, "running") ? counts(batch.at("/progress/outcomes")) : "");
+                    bar.say(hasState(batch, "running") ? formatCounts(batch.at("/progress/outcomes")) : "");
                 } catch (NoResponseException outage) {
                     if (System.nanoTime() - answeredAt > LONGEST_OUTAGE.toNanos()) {
                         throw outage;
@@ -194,16 +165,16 @@ final class Submit implements Callable<Integer> {
     }
 
     /** Whether the batch gets on without a person. */
-    private static boolean isMoving(JsonNode batch) {
-        boolean hasOnlyDecisionsLeft = count(batch, "waiting") == 0 && count(batch, "needs_person") > 0;
-        return (is(batch, "running") || is(batch, "cancelled"))
+    private static boolean progressesUnattended(JsonNode batch) {
+        boolean hasOnlyDecisionsLeft = linesWithOutcome(batch, "waiting") == 0 && linesWithOutcome(batch, "needs_person") > 0;
+        return (hasState(batch, "running") || hasState(batch, "cancelled"))
                 && !batch.hasNonNull("ended_at")
                 && !hasOnlyDecisionsLeft;
     }
 
-    private void printPreview(Api api, JsonNode batch) {
+    private void printPreview(ApiClient api, JsonNode batch) {
         JsonNode preview = batch.path("preview");
-        print(counts(preview.path("verdicts")));
+        print(formatCounts(preview.path("verdicts")));
         for (JsonNode total : preview.path("totals")) {
             print("to pay at " + total.path("provider").asString() + ": "
                     + new Money(
@@ -230,13 +201,13 @@ final class Submit implements Callable<Integer> {
                 "WILL BE PAID, although their payments already have a refund of that amount");
     }
 
-    private void printLines(Api api, JsonNode batch, String verdict, String meaning) {
+    private void printLines(ApiClient api, JsonNode batch, String verdict, String meaning) {
         long all = batch.at("/preview/verdicts/" + verdict).asLong();
         if (all == 0) {
             return;
         }
         print(all + " lines " + meaning + (all > LINES_SHOWN ? "; the first " + LINES_SHOWN + ":" : ":"));
-        for (JsonNode line : api.get("/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + LINES_SHOWN)
+        for (JsonNode line : api.get("/batches/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + LINES_SHOWN)
                 .path("items")) {
             print(("  line " + line.path("line") + " "
                             + line.path("operation_key").asString("-") + " "
@@ -261,36 +232,34 @@ final class Submit implements Callable<Integer> {
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine());
     }
 
-    private JsonNode start(Api api, JsonNode batch) {
-        String body = JsonMapper.shared()
-                .writeValueAsString(Map.of("digest", batch.path("digest").asString()));
-        Reply reply =
-                answered(api.connection().send(new Call("POST", api.path() + "/" + batch.path("id") + "/start", body)));
-        if (NEEDS_ANOTHER_APPROVER.contains(reply.code())) {
-            print(awaitsApproval(batch));
+    private JsonNode start(ApiClient api, JsonNode batch) {
+        Map<String, Object> body = Map.of("digest", batch.path("digest").asString());
+        Reply reply = requireFinalAnswer(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
+        if (CODES_FOR_ANOTHER_APPROVER.contains(reply.code())) {
+            print(approvalNeededText(batch));
             return batch;
         }
-        return api.connection().requireSuccess(reply).json();
+        return api.requireSuccess(reply);
     }
 
-    private static String awaitsApproval(JsonNode batch) {
+    private static String approvalNeededText(JsonNode batch) {
         return "nothing was paid yet; an approver who has not uploaded it must approve batch " + batch.path("id")
                 + ", at the desk or with this command and --scope "
                 + batch.path("scope").asString();
     }
 
     /** Prints where the batch stands, saves its result, and returns the exit status. */
-    private int finish(Api api, JsonNode batch) throws IOException {
+    private int reportResult(ApiClient api, JsonNode batch) throws IOException {
         print(batch.path("state").asString()
-                + (is(batch, "paused")
+                + (hasState(batch, "paused")
                         ? " ("
                                 + (batch.path("pause").asString() + " "
                                                 + batch.path("note").asString(""))
                                         .strip() + ")"
                         : "")
-                + ": " + counts(batch.at("/progress/outcomes")));
-        if (count(batch, "needs_person") > 0) {
-            print("an operator must decide: " + counts(batch.at("/progress/needs_person")));
+                + ": " + formatCounts(batch.at("/progress/outcomes")));
+        if (linesWithOutcome(batch, "needs_person") > 0) {
+            print("an operator must decide: " + formatCounts(batch.at("/progress/needs_person")));
         }
         if (!batch.path("checked_lines").equals(batch.path("lines"))) {
             return ExitStatus.WRONG;
@@ -301,12 +270,12 @@ final class Submit implements Callable<Integer> {
             return ExitStatus.WAITS;
         }
         // A skipped line counts as paid only if the earlier refund under its key is.
-        long unpaid = batch.path("lines").asLong() - succeeded(saved);
+        long unpaid = batch.path("lines").asLong() - countSucceededLines(saved);
         print(unpaid == 0 ? "every line is paid" : unpaid + " lines are not paid; the result says why");
         return unpaid == 0 ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 
-    private Path saveResult(Api api, JsonNode batch) throws IOException {
+    private Path saveResult(ApiClient api, JsonNode batch) throws IOException {
         Path target = result != null
                 ? result
                 : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.csv$", ""))
@@ -319,9 +288,7 @@ final class Submit implements Callable<Integer> {
             throw new RefusedException("cannot write " + target + "; run this again with --result FILE");
         }
         try {
-            Call call = Call.get(api.path() + "/" + batch.path("id") + "/result");
-            Reply reply = answered(
-                    api.connection().download(call, headers -> api.credentials().add(call, null, headers), part));
+            Reply reply = requireFinalAnswer(api.download("/batches/" + batch.path("id") + "/result", part));
             if (!reply.isSuccess()) {
                 throw new RefusedException(reply.code() + ": " + reply.detail());
             }
@@ -331,7 +298,7 @@ final class Submit implements Callable<Integer> {
         }
     }
 
-    private static long succeeded(Path result) throws IOException {
+    private static long countSucceededLines(Path result) throws IOException {
         try (CsvFile csv = new CsvFile(TextFiles.open(result))) {
             int state = csv.header().indexOf("refund_state");
             long lines = 0;
@@ -342,16 +309,16 @@ final class Submit implements Callable<Integer> {
         }
     }
 
-    private static boolean is(JsonNode batch, String state) {
+    private static boolean hasState(JsonNode batch, String state) {
         return batch.path("state").asString().equals(state);
     }
 
-    private static long count(JsonNode batch, String outcome) {
+    private static long linesWithOutcome(JsonNode batch, String outcome) {
         return batch.at("/progress/outcomes/" + outcome).asLong();
     }
 
     /** Such as {@code 98 paid, 2 refused}. */
-    private static String counts(JsonNode byName) {
+    private static String formatCounts(JsonNode byName) {
         return byName.properties().stream()
                 .filter(count -> count.getValue().asLong() > 0)
                 .map(count -> count.getValue() + " " + count.getKey())

@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Call;
+import static dev.refundfence.app.cli.ApiClient.encode;
+
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +38,8 @@ final class Unwedge implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode answer = OperatorClient.ofEnvironment()
-                .post("/refunds/" + Call.part(owner()) + "/" + Call.part(key) + "/unwedge", Map.of("reason", reason));
+        JsonNode answer = ApiClient.forOperator()
+                .post("/refunds/" + encode(callerName()) + "/" + encode(key) + "/unwedge", Map.of("reason", reason));
         PrintWriter out = spec.commandLine().getOut();
         out.println(
                 answer.path("ended").asBoolean()
@@ -48,7 +49,7 @@ final class Unwedge implements Callable<Integer> {
         return ExitStatus.DONE;
     }
 
-    private String owner() {
+    private String callerName() {
         return Optional.ofNullable(scope)
                 .or(() -> Optional.ofNullable(System.getenv("REFUNDS_CLIENT")))
                 .or(() -> LocalStack.running(LocalStack.folder())

@@ -1,6 +1,7 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.cli.call.Call;
+import static dev.refundfence.app.cli.ApiClient.encode;
+
 import dev.refundfence.app.text.Cells;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -18,7 +19,7 @@ final class WebhookGapCommand extends PrintingCommand {
 
     @Override
     public Integer call() {
-        JsonNode answer = OperatorClient.ofEnvironment().get("/webhook-gaps");
+        JsonNode answer = ApiClient.forOperator().get("/webhook-gaps");
         return print(answer, () -> {
             if (answer.path("items").isEmpty()) {
                 out().println("No webhook gap is open.");
@@ -51,7 +52,7 @@ final class WebhookGapCommand extends PrintingCommand {
                     String evidence,
             @Option(names = "--reason", required = true, description = "The reason, for the record.") String reason) {
         return post(
-                "/webhook-gaps/" + Call.part(provider) + "/accept",
+                "/webhook-gaps/" + encode(provider) + "/accept",
                 Map.of("version", version, "evidence", evidence, "reason", reason));
     }
 
@@ -77,7 +78,7 @@ final class WebhookGapCommand extends PrintingCommand {
     }
 
     private int post(String path, Map<String, Object> body) {
-        JsonNode outcome = OperatorClient.ofEnvironment().post(path, body);
+        JsonNode outcome = ApiClient.forOperator().post(path, body);
         return print(
                 outcome,
                 () -> out().println("  resolution " + outcome.path("id").asLong() + ": "

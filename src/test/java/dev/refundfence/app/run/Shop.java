@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.cli.call.SignedRequests;
+import dev.refundfence.app.cli.SignedRequests;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;

@@ -1,7 +1,7 @@
 package dev.refundfence.demo;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.refundfence.app.cli.call.SignedRequests;
+import dev.refundfence.app.cli.SignedRequests;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.signature.Signer;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
-package dev.refundfence.app.cli.call;
+package dev.refundfence.app.cli;
 
 /** The application refused a request. */
-public final class RefusedException extends RuntimeException {
+final class RefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     /** {@code message} is usually {@code code: detail}. */
-    public RefusedException(String message) {
+    RefusedException(String message) {
         super(message);
     }
 }

@@ -1,4 +1,4 @@
-package dev.refundfence.app.cli.call;
+package dev.refundfence.app.cli;
 
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;

@@ -1,10 +1,10 @@
-package dev.refundfence.app.cli.call;
+package dev.refundfence.app.cli;
 
 /** The application did not respond. The message says what to do; the command exits with status 3. */
-public final class NoResponseException extends RuntimeException {
+final class NoResponseException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public NoResponseException(String message) {
+    NoResponseException(String message) {
         super(message);
     }
 
