@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class DifferenceCheck {
 
     // Such providers lock an account out that asks often.
-    private static final Duration BETWEEN_READS = Duration.ofSeconds(5);
+    private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ProviderGateway gateway;
     private final ProviderContract contract;
@@ -52,16 +52,16 @@ public final class DifferenceCheck {
 
     /** Runs it, and returns a finding for each promise that such a provider makes. */
     public List<Finding> run() throws InterruptedException {
-        PaymentRead read = read();
-        findings.put(Promise.PREREQUISITES, Prerequisites.of(gateway, read));
+        PaymentRead read = readPayment();
+        findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, read));
         switch (read) {
             case PaymentRead.NoAnswer(ProviderOutcome.NotSent why, var hint) ->
-                note(
+                addFinding(
                         Promise.CREDENTIALS,
                         why.reason() == StopReason.CREDENTIALS_REFUSED ? BROKEN : NOT_CHECKABLE,
                         why.text() + ". Check the keys, --payment, --captured and base-url.");
             case PaymentRead.Shown shown -> {
-                note(Promise.CREDENTIALS, HELD, "The payment can be read.");
+                addFinding(Promise.CREDENTIALS, HELD, "The payment can be read.");
                 if (shown.unsupported() == null) {
                     refund(shown.captured(), Objects.requireNonNull(shown.total()));
                 }
@@ -73,7 +73,7 @@ public final class DifferenceCheck {
                 .toList();
     }
 
-    private PaymentRead read() {
+    private PaymentRead readPayment() {
         progress.accept("reading the payment");
         return gateway.readPayment(new PaymentQuery(
                         subject.provider(), gateway.account(), subject.payment(), captured, null, null, captured))
@@ -83,12 +83,12 @@ public final class DifferenceCheck {
     private void refund(Money shown, RefundedTotal before) throws InterruptedException {
 
         if (!shown.equals(captured)) {
-            note(
+            addFinding(
                     Promise.AMOUNTS,
                     BROKEN,
                     "The provider shows the payment as " + shown + ", not as " + captured + ". Check --captured.");
         } else if (before.capture() != RefundedTotal.Capture.DONE || before.pending()) {
-            note(
+            addFinding(
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,
                     "No refund was made: "
@@ -97,22 +97,22 @@ public final class DifferenceCheck {
         } else if (contract.account()
                 .waitForBatch(Instant.now(), contract.longestCall())
                 .isPositive()) {
-            note(
+            addFinding(
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,
                     "No refund is made during the daily batch, "
                             + contract.account().noSends() + ".");
         } else {
             Money amount = contract.terms().partial()
-                    ? new Money(ProviderCheck.unit(contract, captured.currency()), captured.currency())
+                    ? new Money(ProviderCheck.smallestAmountMinor(contract, captured.currency()), captured.currency())
                     : captured;
             progress.accept("refunding " + amount);
             ProviderOutcome outcome =
                     gateway.send(ProviderCheck.order(gateway, subject, amount)).outcome();
             if (outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending) {
-                awaitRise(before, amount);
+                awaitHigherTotal(before, amount);
             } else {
-                note(
+                addFinding(
                         Promise.AMOUNTS,
                         outcome instanceof ProviderOutcome.Mismatch ? BROKEN : NOT_CHECKABLE,
                         "The refund's result is " + outcome.text() + ".");
@@ -120,48 +120,48 @@ public final class DifferenceCheck {
         }
     }
 
-    private void awaitRise(RefundedTotal before, Money amount) throws InterruptedException {
+    private void awaitHigherTotal(RefundedTotal before, Money amount) throws InterruptedException {
         long sentAt = System.nanoTime();
         while (true) {
             Duration waited = Duration.ofNanos(System.nanoTime() - sentAt);
-            RefundedTotal now = read() instanceof PaymentRead.Shown shown ? shown.total() : null;
+            RefundedTotal now = readPayment() instanceof PaymentRead.Shown shown ? shown.total() : null;
             long rise = now == null ? 0 : now.minor() - before.minor();
             if (rise != 0) {
                 Verdict verdict = rise == amount.minor() ? HELD : BROKEN;
-                note(
+                addFinding(
                         Promise.AMOUNTS,
                         verdict,
                         "We asked for " + amount + ", and the total rose by " + new Money(rise, amount.currency())
                                 + ".");
-                note(
+                addFinding(
                         Promise.LOST_REPLY,
                         verdict,
                         verdict == HELD
                                 ? "The total shows the refund, without its reply."
                                 : "Do not go live; report it, with the output of --json.");
-                note(Promise.DELAY, HELD, "It showed within " + (waited.toSeconds() + 1) + " s.");
+                addFinding(Promise.DELAY, HELD, "It showed within " + (waited.toSeconds() + 1) + " s.");
                 return;
             }
             boolean isLate = now != null
                     && !now.pending()
                     && waited.compareTo(contract.lookup().visibilityDelay()) >= 0;
-            if (isLate || waited.compareTo(subject.patience()) >= 0) {
-                note(
+            if (isLate || waited.compareTo(subject.maxWait()) >= 0) {
+                addFinding(
                         Promise.AMOUNTS,
                         NOT_CHECKABLE,
                         "The refund was accepted, and has not shown; the dashboard must show " + amount + ".");
-                note(
+                addFinding(
                         Promise.DELAY,
                         isLate ? BROKEN : NOT_CHECKABLE,
                         "After " + waited.toSeconds() + " s the total is unchanged. "
                                 + (isLate ? "Raise contract.visibility-delay." : "Give a longer --wait."));
                 return;
             }
-            Thread.sleep(Collections.min(List.of(BETWEEN_READS, subject.patience())));
+            Thread.sleep(Collections.min(List.of(READ_INTERVAL, subject.maxWait())));
         }
     }
 
-    private void note(Promise promise, Verdict verdict, String text) {
+    private void addFinding(Promise promise, Verdict verdict, String text) {
         findings.put(promise, new Finding(promise, verdict, text));
     }
 }

@@ -18,7 +18,7 @@ final class Prerequisites {
     private Prerequisites() {}
 
     /** {@code read}: of the test payment. This may ask the provider about the account too. */
-    static Finding of(ProviderGateway gateway, PaymentRead read) {
+    static Finding check(ProviderGateway gateway, PaymentRead read) {
         return switch (read) {
             case PaymentRead.NoAnswer missing -> {
                 SendRules.Effect effect =
@@ -27,11 +27,11 @@ final class Prerequisites {
                         ? unrefundable(missing.notSent().why())
                         : finding(NOT_CHECKABLE, "The payment could not be read.");
             }
-            case PaymentRead.Shown shown -> of(gateway, shown);
+            case PaymentRead.Shown shown -> check(gateway, shown);
         };
     }
 
-    private static Finding of(ProviderGateway gateway, PaymentRead.Shown shown) {
+    private static Finding check(ProviderGateway gateway, PaymentRead.Shown shown) {
         String unsupported = shown.unsupported();
         if (unsupported != null) {
             return unrefundable(unsupported);

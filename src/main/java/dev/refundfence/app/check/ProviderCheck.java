@@ -49,9 +49,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProviderCheck {
 
-    private static final Duration BETWEEN_LOOK_UPS = Duration.ofSeconds(2);
-    private static final String TAKE_ANOTHER = "Take a payment that is captured and has money left.";
-    private static final String REPORT_IT = "Do not go live; report it, with the output of --json.";
+    private static final Duration LOOK_UP_INTERVAL = Duration.ofSeconds(2);
+    private static final String ADVICE_OTHER_PAYMENT = "Take a payment that is captured and has money left.";
+    private static final String ADVICE_REPORT = "Do not go live; report it, with the output of --json.";
 
     private final ProviderGateway gateway;
     private final ProviderContract contract;
@@ -63,10 +63,10 @@ public final class ProviderCheck {
      * What is checked.
      *
      * @param currency the payment's; null to read it from the provider
-     * @param patience the longest wait for a refund to show, and for a webhook
+     * @param maxWait the longest wait for a refund to show, and for a webhook
      */
     public record Subject(
-            String provider, String payment, @Nullable String currency, Duration patience) {}
+            String provider, String payment, @Nullable String currency, Duration maxWait) {}
 
     /** {@code progress}: takes a line before each step. */
     public ProviderCheck(ProviderGateway gateway, Subject subject, Consumer<String> progress) {
@@ -87,10 +87,10 @@ public final class ProviderCheck {
         CallOrder first = smallest == null ? null : order(smallest, 1);
         String id = first == null ? null : sendFirst(first);
         if (first != null && smallest != null && id != null) {
-            sendAgain(first, id);
+            checkResend(first, id);
             CallOrder second = order(smallest, 2);
-            loseReply(second);
-            findById(id);
+            checkLostReply(second);
+            checkLookUpById(id);
             awaitWebhook(listener, first, id);
         }
         return Stream.of(Promise.values())
@@ -102,39 +102,39 @@ public final class ProviderCheck {
     /** The amount of the first refund; null if the payment cannot be read. */
     private @Nullable Money readPayment() {
         String currency = subject.currency();
-        int earlier = 0;
+        int earlierRefunds = 0;
         if (contract.terms().readsPayment()) {
             progress.accept("reading the payment");
             PaymentResult result = gateway.readPayment(new PaymentQuery(
                     subject.provider(), gateway.account(), subject.payment(), new Money(0, "EUR"), null, null));
-            findings.put(Promise.PREREQUISITES, Prerequisites.of(gateway, result.read()));
+            findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, result.read()));
             if (!(result.read() instanceof PaymentRead.Shown shown)) {
-                refused(((PaymentRead.NoAnswer) result.read()).notSent());
+                addCredentialsFinding(((PaymentRead.NoAnswer) result.read()).notSent());
                 return null;
             }
             if (currency != null && !currency.equals(shown.captured().currency())) {
                 throw new IllegalArgumentException("--currency must be that of the payment, " + shown.captured());
             }
             currency = shown.captured().currency();
-            earlier = result.refunds().size();
+            earlierRefunds = result.refunds().size();
         } else if (contract.terms().webhookIsProof()) {
-            note(
+            addFinding(
                     Promise.PREREQUISITES,
                     NOT_CHECKABLE,
                     "This provider reports a refund's result only by webhook, so --listen must receive one.");
         } else {
-            note(Promise.PREREQUISITES, HELD, "This provider has none.");
+            addFinding(Promise.PREREQUISITES, HELD, "This provider has none.");
         }
         if (currency == null || !Money.isCurrency(currency)) {
             throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
                     + subject.provider() + " is not asked for it");
         }
         // Some providers refuse a second refund of one amount, so each run on a payment takes new amounts.
-        return new Money(unit(contract, currency) * (earlier + 1), currency);
+        return new Money(smallestAmountMinor(contract, currency) * (earlierRefunds + 1), currency);
     }
 
     /** The smallest amount that the provider takes, in minor units. */
-    static long unit(ProviderContract contract, String currency) {
+    static long smallestAmountMinor(ProviderContract contract, String currency) {
         int decimals = Money.decimals(currency);
         return BigDecimal.ONE
                 .movePointRight(decimals - contract.terms().exponents().getOrDefault(currency, decimals))
@@ -142,7 +142,7 @@ public final class ProviderCheck {
     }
 
     private CallOrder order(Money smallest, int number) {
-        long minor = smallest.minor() + (number - 1) * unit(contract, smallest.currency());
+        long minor = smallest.minor() + (number - 1) * smallestAmountMinor(contract, smallest.currency());
         return order(gateway, subject, new Money(minor, smallest.currency()));
     }
 
@@ -150,7 +150,7 @@ public final class ProviderCheck {
     static CallOrder order(ProviderGateway gateway, Subject subject, Money amount) {
         var key = new RefundKey(
                 new Scope("provider-check"), new OperationKey(UUID.randomUUID().toString()));
-        Function<@Nullable String, CallOrder> with = request -> new CallOrder(
+        Function<@Nullable String, CallOrder> withRenderedRequest = request -> new CallOrder(
                 key,
                 subject.provider(),
                 gateway.contract().key().keyOf(key),
@@ -159,7 +159,7 @@ public final class ProviderCheck {
                 null,
                 request,
                 Instant.now());
-        return with.apply(gateway.render(with.apply(null)));
+        return withRenderedRequest.apply(gateway.render(withRenderedRequest.apply(null)));
     }
 
     /** The refund's id; null if none was made as ordered. */
@@ -167,50 +167,50 @@ public final class ProviderCheck {
         progress.accept("refunding " + order.amount());
         ProviderOutcome outcome = gateway.send(order).outcome();
         if (outcome instanceof NotSent notSent) {
-            refused(notSent);
+            addCredentialsFinding(notSent);
             return null;
         }
         if (outcome instanceof Unknown) {
-            note(Promise.CREDENTIALS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". Check base-url.");
+            addFinding(Promise.CREDENTIALS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". Check base-url.");
             return null;
         }
-        note(Promise.CREDENTIALS, HELD, "Every request that a refund needs was allowed.");
+        addFinding(Promise.CREDENTIALS, HELD, "Every request that a refund needs was allowed.");
         if (outcome instanceof ProviderOutcome.Mismatch) {
-            note(Promise.AMOUNTS, BROKEN, "We asked for " + order.amount() + "; " + outcome.text() + ". " + REPORT_IT);
+            addFinding(Promise.AMOUNTS, BROKEN, "We asked for " + order.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT);
         } else if (outcome instanceof Declined || outcome instanceof Failed || outcome.namedRefundId() == null) {
-            note(Promise.AMOUNTS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". " + TAKE_ANOTHER);
+            addFinding(Promise.AMOUNTS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". " + ADVICE_OTHER_PAYMENT);
         } else {
-            note(Promise.AMOUNTS, HELD, "The reply repeats it. The dashboard must show " + order.amount() + " too.");
+            addFinding(Promise.AMOUNTS, HELD, "The reply repeats it. The dashboard must show " + order.amount() + " too.");
             return outcome.namedRefundId();
         }
         return null;
     }
 
-    private void refused(NotSent notSent) {
+    private void addCredentialsFinding(NotSent notSent) {
         boolean isRefused = notSent.reason() == StopReason.CREDENTIALS_REFUSED;
-        note(
+        addFinding(
                 Promise.CREDENTIALS,
                 isRefused ? BROKEN : NOT_CHECKABLE,
                 notSent.text() + (isRefused ? ". Check the key and its rights." : ". Check --payment and base-url."));
     }
 
-    private void sendAgain(CallOrder order, String id) {
+    private void checkResend(CallOrder order, String id) {
         if (!contract.key().resend().isAllowed()) {
-            note(Promise.KEY, NOT_CHECKABLE, "The contract promises nothing, so no refund is ever sent twice.");
+            addFinding(Promise.KEY, NOT_CHECKABLE, "The contract promises nothing, so no refund is ever sent twice.");
             return;
         }
         progress.accept("sending the same request again");
         ProviderResult again = gateway.send(order);
         if (id.equals(again.outcome().namedRefundId())) {
-            note(Promise.KEY, HELD, "Both requests gave " + id + ". How long the key is kept was not checked.");
+            addFinding(Promise.KEY, HELD, "Both requests gave " + id + ". How long the key is kept was not checked.");
         } else if (isUnanswered(again)) {
-            note(
+            addFinding(
                     Promise.KEY,
                     NOT_CHECKABLE,
                     "The second request's result is " + again.outcome().text() + ". Try again.");
         } else {
             String named = again.outcome().namedRefundId();
-            note(
+            addFinding(
                     Promise.KEY,
                     BROKEN,
                     "The first request gave " + id + ", the second "
@@ -226,54 +226,54 @@ public final class ProviderCheck {
                 || (result.outcome() instanceof NotSent notSent && notSent.reason() == StopReason.UNREACHABLE);
     }
 
-    private void loseReply(CallOrder order) throws InterruptedException {
+    private void checkLostReply(CallOrder order) throws InterruptedException {
         progress.accept("refunding " + order.amount() + ", and dropping the reply");
         long sentAt = System.nanoTime();
         // The dropped reply only judges what is found.
-        ProviderOutcome dropped = gateway.send(order).outcome();
-        String id = dropped.namedRefundId();
+        ProviderOutcome droppedOutcome = gateway.send(order).outcome();
+        String id = droppedOutcome.namedRefundId();
         Optional<Way> way = contract.lookup().way(false);
         if (id == null) {
-            note(Promise.LOST_REPLY, NOT_CHECKABLE, "The second refund's result is " + dropped.text() + ". Try again.");
+            addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The second refund's result is " + droppedOutcome.text() + ". Try again.");
         } else if (way.isPresent()) {
-            lookUp(order, way.get(), id, sentAt);
+            pollUntilVisible(order, way.get(), id, sentAt);
         } else {
-            note(Promise.DELAY, NOT_CHECKABLE, "This provider has no look-up.");
+            addFinding(Promise.DELAY, NOT_CHECKABLE, "This provider has no look-up.");
             if (!contract.key().resend().isAllowed()) {
-                note(Promise.LOST_REPLY, NOT_CHECKABLE, "Without a look-up or a key, a webhook or a person must tell.");
+                addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "Without a look-up or a key, a webhook or a person must tell.");
             } else if (id.equals(gateway.send(order).outcome().namedRefundId())) {
-                note(Promise.LOST_REPLY, HELD, "The resend gave the same refund, " + id + ".");
+                addFinding(Promise.LOST_REPLY, HELD, "The resend gave the same refund, " + id + ".");
             } else {
-                note(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + REPORT_IT);
+                addFinding(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT);
             }
         }
     }
 
-    private void lookUp(CallOrder order, Way way, String id, long sentAt) throws InterruptedException {
+    private void pollUntilVisible(CallOrder order, Way way, String id, long sentAt) throws InterruptedException {
         Duration promised = contract.lookup().visibilityDelay();
         long repliedAt = System.nanoTime();
         while (true) {
             progress.accept("looking for that refund without its id");
-            Duration before = Duration.ofNanos(System.nanoTime() - repliedAt);
+            Duration waited = Duration.ofNanos(System.nanoTime() - repliedAt);
             ProviderOutcome found = gateway.lookUp(order, way).outcome();
             boolean shows = id.equals(found.namedRefundId());
             if (shows || found instanceof ProviderOutcome.Ambiguous) {
                 long seconds = Duration.ofNanos(System.nanoTime() - sentAt).toSeconds() + 1;
-                note(
+                addFinding(
                         Promise.DELAY,
                         HELD,
                         "It showed within " + seconds + " s; " + promised.toSeconds() + " s are allowed.");
-                note(
+                addFinding(
                         Promise.LOST_REPLY,
                         shows ? HELD : BROKEN,
-                        shows ? "Our key found " + id + "." : "It is listed without our key. " + REPORT_IT);
+                        shows ? "Our key found " + id + "." : "It is listed without our key. " + ADVICE_REPORT);
                 return;
             }
-            boolean isLate = found instanceof NotFound && before.compareTo(promised) >= 0;
-            if (isLate || before.compareTo(subject.patience()) >= 0) {
-                note(Promise.LOST_REPLY, NOT_CHECKABLE, "The refund has not shown; see the next row.");
-                String seen = "After " + before.toSeconds() + " s the result is: " + found.text() + ". ";
-                note(
+            boolean isLate = found instanceof NotFound && waited.compareTo(promised) >= 0;
+            if (isLate || waited.compareTo(subject.maxWait()) >= 0) {
+                addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The refund has not shown; see the next row.");
+                String seen = "After " + waited.toSeconds() + " s the result is: " + found.text() + ". ";
+                addFinding(
                         Promise.DELAY,
                         isLate ? BROKEN : NOT_CHECKABLE,
                         seen
@@ -282,75 +282,75 @@ public final class ProviderCheck {
                                         : "Give a --wait above " + promised.toSeconds() + "."));
                 return;
             }
-            Thread.sleep(Collections.min(List.of(BETWEEN_LOOK_UPS, subject.patience())));
+            Thread.sleep(Collections.min(List.of(LOOK_UP_INTERVAL, subject.maxWait())));
         }
     }
 
-    private void findById(String id) {
+    private void checkLookUpById(String id) {
         if (!contract.lookup().ways().contains(Way.PROVIDER_ID)) {
-            note(Promise.BY_ID, NOT_CHECKABLE, "This provider has no look-up by id.");
+            addFinding(Promise.BY_ID, NOT_CHECKABLE, "This provider has no look-up by id.");
             return;
         }
         progress.accept("looking the first refund up by its id");
         ProviderResult found = gateway.find(id);
         if (!found.reports().isEmpty()) {
-            note(Promise.BY_ID, HELD, "So a refund from the dashboard can be confirmed.");
+            addFinding(Promise.BY_ID, HELD, "So a refund from the dashboard can be confirmed.");
         } else {
-            note(
+            addFinding(
                     Promise.BY_ID,
                     BROKEN,
                     id + ": " + found.outcome().text() + ". Each refund from the dashboard would need two operators. "
-                            + REPORT_IT);
+                            + ADVICE_REPORT);
         }
     }
 
     private void awaitWebhook(@Nullable WebhookListener listener, CallOrder order, String id)
             throws InterruptedException {
         if (listener == null) {
-            note(Promise.WEBHOOK, NOT_CHECKABLE, "Give --listen PORT, and let a tunnel bring the test webhooks there.");
+            addFinding(Promise.WEBHOOK, NOT_CHECKABLE, "Give --listen PORT, and let a tunnel bring the test webhooks there.");
             return;
         }
         progress.accept("waiting for the first refund's webhook");
-        note(
+        addFinding(
                 Promise.WEBHOOK,
                 BROKEN,
                 "None came for " + id + ". Check its address and events, or give a longer --wait.");
-        long end = System.nanoTime() + subject.patience().toNanos();
-        WebhookMessage message = listener.next(subject.patience());
+        long end = System.nanoTime() + subject.maxWait().toNanos();
+        WebhookMessage message = listener.next(subject.maxWait());
         for (; message != null; message = listener.next(Duration.ofNanos(end - System.nanoTime()))) {
             if (message instanceof WebhookMessage.Rejected rejected) {
-                note(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
+                addFinding(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
             } else if (message instanceof Authentic(ProviderEvent event)
                     && id.equals(event.about().providerRefundId())) {
-                judge(event, order);
+                checkWebhook(event, order);
                 return;
             }
         }
     }
 
-    private void judge(ProviderEvent event, CallOrder order) {
-        ProviderOutcome told = event.meaning().apply(order);
-        note(
+    private void checkWebhook(ProviderEvent event, CallOrder order) {
+        ProviderOutcome reported = event.meaning().apply(order);
+        addFinding(
                 Promise.WEBHOOK,
                 HELD,
-                "It is authentic" + (event.onlyNamesItsRefund() ? "." : ", and says " + told.text() + "."));
+                "It is authentic" + (event.onlyNamesItsRefund() ? "." : ", and says " + reported.text() + "."));
         if (!contract.terms().readsPayment() && contract.terms().webhookIsProof()) {
-            note(Promise.PREREQUISITES, HELD, "The webhook that ends a refund arrives.");
+            addFinding(Promise.PREREQUISITES, HELD, "The webhook that ends a refund arrives.");
         }
-        if (told instanceof ProviderOutcome.Mismatch) {
-            note(Promise.AMOUNTS, BROKEN, "The webhook says " + told.text() + ". " + REPORT_IT);
+        if (reported instanceof ProviderOutcome.Mismatch) {
+            addFinding(Promise.AMOUNTS, BROKEN, "The webhook says " + reported.text() + ". " + ADVICE_REPORT);
         }
-        if (told instanceof Failed) {
-            note(Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + told.text() + ". " + TAKE_ANOTHER);
+        if (reported instanceof Failed) {
+            addFinding(Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + reported.text() + ". " + ADVICE_OTHER_PAYMENT);
         }
         // Where nothing can be looked up, our key in the webhook is what finds a refund whose reply was lost.
         if (!contract.lookup().findsWithoutId()
                 && !order.providerKey().value().equals(event.about().providerKey())) {
-            note(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + REPORT_IT);
+            addFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT);
         }
     }
 
-    private void note(Promise promise, Verdict verdict, String text) {
+    private void addFinding(Promise promise, Verdict verdict, String text) {
         findings.put(promise, new Finding(promise, verdict, text));
     }
 }

@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
 /** Takes a provider's webhooks on this machine while a check runs, and stores nothing. Thread-safe. */
 public final class WebhookListener implements AutoCloseable {
 
-    private static final int MOST_KEPT = 1_000;
+    private static final int QUEUE_CAPACITY = 1_000;
 
     private final HttpServer server;
     private final WebhookReader reader;
-    private final BlockingQueue<WebhookMessage> heard = new LinkedBlockingQueue<>(MOST_KEPT);
+    private final BlockingQueue<WebhookMessage> received = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
 
     /** Listens on the loopback address, at any path. {@code port}: zero for a free one. */
     public WebhookListener(WebhookReader reader, int port) throws IOException {
         this.reader = reader;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        server.createContext("/", this::take);
+        server.createContext("/", this::receive);
         server.start();
     }
 
@@ -44,10 +44,10 @@ public final class WebhookListener implements AutoCloseable {
     /** The next message, which is no batch; null if none comes in that time. */
     @Nullable
     WebhookMessage next(Duration wait) throws InterruptedException {
-        return heard.poll(wait.toNanos(), TimeUnit.NANOSECONDS);
+        return received.poll(wait.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private void take(HttpExchange exchange) throws IOException {
+    private void receive(HttpExchange exchange) throws IOException {
         try (exchange) {
             Map<String, List<String>> headers = new HashMap<>();
             exchange.getRequestHeaders().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values));
@@ -55,11 +55,11 @@ public final class WebhookListener implements AutoCloseable {
                     reader.read(headers, exchange.getRequestBody().readNBytes(WebhookReader.MAX_BODY_BYTES));
             List<WebhookMessage> messages =
                     message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
-            boolean taken = messages.stream().allMatch(heard::offer) && !(message instanceof WebhookMessage.Rejected);
+            boolean accepted = messages.stream().allMatch(received::offer) && !(message instanceof WebhookMessage.Rejected);
             byte[] reply =
                     Objects.requireNonNullElse(reader.acknowledgement(), "").getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(taken ? 200 : 503, 0);
-            exchange.getResponseBody().write(taken ? reply : new byte[0]);
+            exchange.sendResponseHeaders(accepted ? 200 : 503, 0);
+            exchange.getResponseBody().write(accepted ? reply : new byte[0]);
         }
     }
 

@@ -127,7 +127,7 @@ class ProviderCheckTest {
             paypal.subscribe("PAYMENT.CAPTURE.REFUNDED");
 
             Finding finding =
-                    Prerequisites.of(account.gateway(), account.read(paypal.paymentId(1), new Money(10_000, "EUR")));
+                    Prerequisites.check(account.gateway(), account.read(paypal.paymentId(1), new Money(10_000, "EUR")));
 
             assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
             assertThat(finding.text()).contains("PAYMENT.SALE.REFUNDED").doesNotContain("PAYMENT.CAPTURE.REFUNDED");
@@ -143,7 +143,7 @@ class ProviderCheckTest {
 
             assertThat(Stream.of(standIn.paymentId(1), standIn.paymentId(2))
                             .map(id ->
-                                    Prerequisites.of(account.gateway(), account.read(id, new Money(150_000, "TWD")))))
+                                    Prerequisites.check(account.gateway(), account.read(id, new Money(150_000, "TWD")))))
                     .extracting(Finding::verdict)
                     .containsExactly(Verdict.NOT_CHECKABLE, Verdict.BROKEN);
         }

@@ -36,7 +36,7 @@ public sealed interface Acceptance {
         if (code.equals("operation_key_conflict")) {
             return new Conflict(message);
         }
-        Set<String> lasting = Set.of(
+        Set<String> permanent = Set.of(
                 "idempotency_key_invalid",
                 "body_invalid",
                 "body_too_large",
@@ -47,6 +47,6 @@ public sealed interface Acceptance {
                 "amount_invalid",
                 "payment_disputed",
                 "exceeds_refundable");
-        return lasting.contains(code) ? new Refused(code, message) : new Deferred(code, message);
+        return permanent.contains(code) ? new Refused(code, message) : new Deferred(code, message);
     }
 }

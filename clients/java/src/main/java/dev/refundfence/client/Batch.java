@@ -35,19 +35,19 @@ public record Batch(
         Fields fields = Fields.parse(json);
         Fields preview = fields.object("preview");
         return new Batch(
-                fields.whole("id"),
+                fields.integer("id"),
                 fields.text("state"),
-                fields.optional("pause"),
+                fields.optionalText("pause"),
                 fields.isTrue("needs_approval"),
-                fields.optional("digest"),
+                fields.optionalText("digest"),
                 preview.objects("totals").stream()
                         .map(total -> new Total(
                                 total.text("provider"),
-                                total.whole("lines"),
-                                new Money(total.whole("amount_minor"), total.text("currency"))))
+                                total.integer("lines"),
+                                new Money(total.integer("amount_minor"), total.text("currency"))))
                         .toList(),
-                preview.object("verdicts").counts(),
-                fields.object("progress").object("outcomes").counts(),
-                fields.optional("ended_at") != null);
+                preview.object("verdicts").integerMap(),
+                fields.object("progress").object("outcomes").integerMap(),
+                fields.optionalText("ended_at") != null);
     }
 }

@@ -25,7 +25,7 @@ record Fields(Map<String, Object> values) {
     }
 
     @Nullable
-    String optional(String name) {
+    String optionalText(String name) {
         return values.get(name) instanceof String text ? text : null;
     }
 
@@ -36,7 +36,7 @@ record Fields(Map<String, Object> values) {
         throw new IllegalArgumentException(name + " is no text");
     }
 
-    long whole(String name) {
+    long integer(String name) {
         Object value = values.get(name);
         if (value instanceof Integer || value instanceof Long) {
             return ((Number) value).longValue();
@@ -48,7 +48,7 @@ record Fields(Map<String, Object> values) {
         return Boolean.TRUE.equals(values.get(name));
     }
 
-    Map<String, String> labels(String name) {
+    Map<String, String> textMap(String name) {
         Map<String, String> labels = new HashMap<>();
         if (values.get(name) instanceof Map<?, ?> given) {
             given.forEach((label, value) -> labels.put(String.valueOf(label), String.valueOf(value)));
@@ -68,8 +68,8 @@ record Fields(Map<String, Object> values) {
     }
 
     /** All fields, which must be whole numbers. */
-    Map<String, Long> counts() {
-        return values.keySet().stream().collect(Collectors.toUnmodifiableMap(name -> name, this::whole));
+    Map<String, Long> integerMap() {
+        return values.keySet().stream().collect(Collectors.toUnmodifiableMap(name -> name, this::integer));
     }
 
     private static Fields of(@Nullable Object json) {
@@ -80,7 +80,7 @@ record Fields(Map<String, Object> values) {
         return new Fields(values);
     }
 
-    static void requireName(String field, String value) {
+    static void requireValidId(String field, String value) {
         if (!OperationKey.isValid(value)) {
             throw new IllegalArgumentException(field + " must be " + OperationKey.RULE);
         }

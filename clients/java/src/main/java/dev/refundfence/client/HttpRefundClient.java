@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class HttpRefundClient implements RefundClient {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long LONGEST_PAUSE_MILLIS = 5_000;
+    private static final long FIRST_BACKOFF_MILLIS = 100;
+    private static final long MAX_BACKOFF_MILLIS = 5_000;
     private static final String REFUNDS = "/v1/refunds";
 
     private final HttpClient http;
@@ -73,10 +73,10 @@ public final class HttpRefundClient implements RefundClient {
     @Override
     public Registration register(NewPayment payment) {
         Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, json(body(payment)));
-        if (reply.confirms("payment_id", payment.paymentId())) {
+        if (reply.isSuccessFor("payment_id", payment.paymentId())) {
             return reply.status() == 201 ? new Registration.Registered() : new Registration.Same();
         }
-        return Registration.ofRefusal(reply.refusal(), reply.detail());
+        return Registration.ofRefusal(reply.requireRefusalCode(), reply.detail());
     }
 
     private static Map<String, @Nullable Object> body(NewPayment payment) {
@@ -114,20 +114,20 @@ public final class HttpRefundClient implements RefundClient {
         body.put("metadata", refund.metadata());
         body.put("bulk", refund.bulk());
         Reply reply = call("POST", REFUNDS, refund.key(), json(body));
-        if (reply.confirms("operation_key", refund.key())) {
+        if (reply.isSuccessFor("operation_key", refund.key())) {
             return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
         }
-        return Acceptance.ofRefusal(reply.refusal(), reply.detail());
+        return Acceptance.ofRefusal(reply.requireRefusalCode(), reply.detail());
     }
 
     @Override
     public Optional<Refund> status(String key) {
-        Fields.requireName("key", key);
+        Fields.requireValidId("key", key);
         Reply reply = call("GET", REFUNDS + "/" + key, null, new byte[0]);
         if (reply.code().equals("not_found")) {
             return Optional.empty();
         }
-        if (!reply.confirms("operation_key", key)) {
+        if (!reply.isSuccessFor("operation_key", key)) {
             throw reply.unexpected();
         }
         try {
@@ -139,9 +139,9 @@ public final class HttpRefundClient implements RefundClient {
 
     @Override
     public Cancellation cancel(String key) {
-        Fields.requireName("key", key);
+        Fields.requireValidId("key", key);
         Reply reply = call("POST", REFUNDS + "/" + key + "/cancel", null, new byte[0]);
-        if (reply.confirms("operation_key", key)) {
+        if (reply.isSuccessFor("operation_key", key)) {
             return Cancellation.CANCELLED;
         }
         return switch (reply.code()) {
@@ -161,29 +161,29 @@ public final class HttpRefundClient implements RefundClient {
     Reply call(String method, String path, @Nullable String key, byte[] body) {
         byte[] sha256 = body.length == 0 ? null : Sha256.digest(body);
         return call(
-                () -> signed(
+                () -> signedRequest(
                         method, path, key, sha256, "application/json", HttpRequest.BodyPublishers.ofByteArray(body)),
                 HttpResponse.BodyHandlers.ofString(),
                 timeout);
     }
 
     /** {@code request} is asked once for each attempt, because a signature is valid only once. */
-    Reply call(Supplier<HttpRequest> request, HttpResponse.BodyHandler<String> reading, Duration timeout) {
+    Reply call(Supplier<HttpRequest> request, HttpResponse.BodyHandler<String> bodyHandler, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
         try {
-            for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+            for (long backoff = FIRST_BACKOFF_MILLIS; ; backoff = Math.min(2 * backoff, MAX_BACKOFF_MILLIS)) {
                 NoAnswerException failure;
-                long wait = pause;
+                long wait = backoff;
                 try {
-                    Reply reply = exchange(request.get(), reading, end - System.nanoTime());
+                    Reply reply = exchange(request.get(), bodyHandler, end - System.nanoTime());
                     if (reply.code().startsWith("signature_")) {
                         throw new CredentialsRefusedException(scope, reply.code() + ": " + reply.detail());
                     }
-                    if (!reply.asksForARepeat()) {
+                    if (!reply.isRetryable()) {
                         return reply;
                     }
                     failure = reply.unexpected();
-                    wait = Math.max(pause, TimeUnit.SECONDS.toMillis(reply.retryAfterSeconds()));
+                    wait = Math.max(backoff, TimeUnit.SECONDS.toMillis(reply.retryAfterSeconds()));
                 } catch (ExecutionException | TimeoutException e) {
                     failure = new NoAnswerException(
                             "no reply from " + address + " (" + Objects.requireNonNullElse(e.getCause(), e) + ")", e);
@@ -200,7 +200,7 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     /** {@code sha256}: of the body; null if that is empty. */
-    HttpRequest signed(
+    HttpRequest signedRequest(
             String method,
             String path,
             @Nullable String key,
@@ -225,9 +225,9 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     // A request's own time-out would not cover a body that stalls.
-    private Reply exchange(HttpRequest request, HttpResponse.BodyHandler<String> reading, long nanos)
+    private Reply exchange(HttpRequest request, HttpResponse.BodyHandler<String> bodyHandler, long nanos)
             throws ExecutionException, TimeoutException, InterruptedException {
-        CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, reading);
+        CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, bodyHandler);
         try {
             HttpResponse<String> response = sent.get(nanos, TimeUnit.NANOSECONDS);
             String retryAfter = response.headers().firstValue("Retry-After").orElse("");
@@ -252,13 +252,13 @@ public final class HttpRefundClient implements RefundClient {
     /** A response, which may be a proxy's. Only a body of the service counts as an answer. */
     record Reply(int status, String body, long retryAfterSeconds) {
 
-        boolean confirms(String field, String name) {
+        boolean isSuccessFor(String field, String name) {
             return (status == 200 || status == 201) && field(field).equals(name);
         }
 
         // The JDK may itself send a request again, whose nonce the service has then seen.
         // A provider's outage is passed on at once, so that it does not hold up the caller's work at other providers.
-        boolean asksForARepeat() {
+        boolean isRetryable() {
             return (status >= 500 && !code().equals("provider_unavailable"))
                     || status == 429
                     || code().equals("replayed_request");
@@ -269,7 +269,7 @@ public final class HttpRefundClient implements RefundClient {
             return status >= 400 ? field("code") : "";
         }
 
-        String refusal() {
+        String requireRefusalCode() {
             if (code().isEmpty() || code().equals("not_found")) {
                 throw unexpected();
             }
@@ -289,7 +289,7 @@ public final class HttpRefundClient implements RefundClient {
 
         private String field(String name) {
             try {
-                return Objects.requireNonNullElse(Fields.parse(body).optional(name), "");
+                return Objects.requireNonNullElse(Fields.parse(body).optionalText(name), "");
             } catch (IllegalArgumentException noJson) {
                 return "";
             }

@@ -26,7 +26,7 @@ public record NewPayment(
 
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed id or amount. */
     public NewPayment {
-        Fields.requireName("paymentId", paymentId);
+        Fields.requireValidId("paymentId", paymentId);
         Objects.requireNonNull(provider, "provider");
         Objects.requireNonNull(providerPaymentId, "providerPaymentId");
         if (captured != null) {

@@ -31,8 +31,8 @@ public record NewRefund(
 
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for what no payment could accept. */
     public NewRefund {
-        Fields.requireName("key", key);
-        Fields.requireName("paymentId", paymentId);
+        Fields.requireValidId("key", key);
+        Fields.requireValidId("paymentId", paymentId);
         Fields.requireAmount("amount", amount);
         if (reason != null && reason.length() > MAX_REASON) {
             throw new IllegalArgumentException(

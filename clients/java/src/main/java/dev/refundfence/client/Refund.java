@@ -75,7 +75,7 @@ public record Refund(
     public static Refund fromJson(String json) {
         Fields fields = Fields.parse(json);
         String currency = fields.text("currency");
-        String failureCode = fields.optional("failure_code");
+        String failureCode = fields.optionalText("failure_code");
         State state = State.of(fields.text("state"));
         // The service calls these failed or returned, which a caller could take for a debt that is still owed.
         if ((state == State.FAILED || state == State.RETURNED) && "paid_another_way".equals(failureCode)) {
@@ -85,21 +85,21 @@ public record Refund(
                 new NewRefund(
                         fields.text("operation_key"),
                         fields.text("payment_id"),
-                        new Money(fields.whole("amount_minor"), currency),
-                        fields.optional("reason"),
-                        fields.labels("metadata"),
+                        new Money(fields.integer("amount_minor"), currency),
+                        fields.optionalText("reason"),
+                        fields.textMap("metadata"),
                         fields.isTrue("bulk"),
                         null),
                 state,
                 state == State.SUCCEEDED
                         ? new Money(
-                                fields.whole("moved_minor"),
-                                Objects.requireNonNullElse(fields.optional("moved_currency"), currency))
+                                fields.integer("moved_minor"),
+                                Objects.requireNonNullElse(fields.optionalText("moved_currency"), currency))
                         : null,
-                fields.optional("provider_refund_id"),
+                fields.optionalText("provider_refund_id"),
                 failureCode,
                 state.isClosed()
                         ? null
-                        : fields.optional(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"));
+                        : fields.optionalText(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"));
     }
 }

@@ -26,29 +26,29 @@ final class Delivery {
 
     private final Outbox outbox;
     private final RefundClient client;
-    private final TransactionOperations shops;
+    private final TransactionOperations listenerTransactions;
     private final Consumer<Refund> listeners;
     private final Duration watchFor;
-    private volatile @Nullable String credentialsRefused;
+    private volatile @Nullable String credentialsError;
 
     /** {@code shops}: the transactions in which listeners run. {@code watchFor}: up to which age a closed refund is read again. */
     Delivery(
             Outbox outbox,
             RefundClient client,
-            TransactionOperations shops,
+            TransactionOperations listenerTransactions,
             Consumer<Refund> listeners,
             Duration watchFor) {
         this.outbox = outbox;
         this.client = client;
-        this.shops = shops;
+        this.listenerTransactions = listenerTransactions;
         this.listeners = listeners;
         this.watchFor = watchFor;
     }
 
     /** Why the service refused our signature when it was last checked; null if it did not. */
     @Nullable
-    String credentialsRefused() {
-        return credentialsRefused;
+    String credentialsError() {
+        return credentialsError;
     }
 
     /** Asks for a refund that need not exist, so that a wrong secret shows before the first order. Returns whether the secret is right. */
@@ -57,10 +57,10 @@ final class Delivery {
             var unused = status("refund-fence-credentials-check");
             return true;
         } catch (CredentialsRefusedException refused) {
-            credentialsRefused = refused.getMessage();
+            credentialsError = refused.getMessage();
             LOG.error("No refund can be requested: {}", refused.getMessage());
-        } catch (NoAnswerException away) {
-            LOG.warn("The refund service cannot be reached: {}", away.what());
+        } catch (NoAnswerException noAnswer) {
+            LOG.warn("The refund service cannot be reached: {}", noAnswer.what());
         }
         return false;
     }
@@ -70,47 +70,47 @@ final class Delivery {
             if (claim.kind().equals(Outbox.PAYMENT)) {
                 register(claim);
             } else {
-                follow(claim, Orders.refund(claim.body()));
+                advanceRefund(claim, Orders.refund(claim.body()));
             }
         } catch (CredentialsRefusedException refused) {
-            if (credentialsRefused == null) {
+            if (credentialsError == null) {
                 LOG.error("No refund can be requested: {}", refused.getMessage());
             }
-            credentialsRefused = refused.getMessage();
-            unanswered(claim, "the signature is refused");
-        } catch (NoAnswerException away) {
-            unanswered(claim, away.what());
+            credentialsError = refused.getMessage();
+            handleNoAnswer(claim, "the signature is refused");
+        } catch (NoAnswerException noAnswer) {
+            handleNoAnswer(claim, noAnswer.what());
         } catch (RuntimeException | Error e) {
             LOG.error("{} failed, and is tried again", claim.label(), e);
             // Only the type, because a listener's message may hold personal data.
-            outbox.retry(claim, e.getClass().getName() + "; see the log", false, pause(claim));
+            outbox.retry(claim, e.getClass().getName() + "; see the log", false, retryDelay(claim));
         }
     }
 
     private void register(Claim claim) {
         Registration answer = client.register(Orders.payment(claim.body()));
-        credentialsRefused = null;
+        credentialsError = null;
         if (answer instanceof Registration.Refused refused) {
-            refuse(claim, refused.code() + ": " + refused.message());
+            retryAsRefused(claim, refused.code() + ": " + refused.message());
         } else {
-            outbox.inOwn(() -> outbox.settle(claim, null, null));
+            outbox.inOwnTransaction(() -> outbox.markDelivered(claim, null, null));
         }
     }
 
-    private void follow(Claim claim, NewRefund order) {
+    private void advanceRefund(Claim claim, NewRefund order) {
         Optional<Refund> stored = claim.delivered() ? status(order.key()) : Optional.empty();
         if (stored.isPresent()) {
-            tell(claim, stored.get());
+            notifyListeners(claim, stored.get());
         } else if (!claim.delivered()) {
             request(claim, order);
-        } else if (claim.heard() == null) {
+        } else if (claim.lastNotifiedOutcome() == null) {
             // A failover has lost it, and perhaps its cancel, of which the outbox knows nothing.
             retry(
                     claim,
                     "the refund service no longer knows it; unless it was cancelled, set its column delivered to false");
         } else {
             // It is not requested again, because the shop has acted on that outcome and may have replaced the refund.
-            retry(claim, "the refund service no longer knows it, although it had reported " + claim.heard());
+            retry(claim, "the refund service no longer knows it, although it had reported " + claim.lastNotifiedOutcome());
         }
     }
 
@@ -119,17 +119,17 @@ final class Delivery {
     private void request(Claim claim, NewRefund order) {
         Acceptance answer = client.request(order);
         Optional<Refund> stored = status(order.key());
-        if (stored.isPresent() && isOf(order, answer, stored.get())) {
-            tell(claim, stored.get());
+        if (stored.isPresent() && isSameRefund(order, answer, stored.get())) {
+            notifyListeners(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
-            refuse(claim, "operation_key_conflict: " + conflict.message());
+            retryAsRefused(claim, "operation_key_conflict: " + conflict.message());
         } else if (answer instanceof Acceptance.Refused refused) {
-            refuse(claim, refused.code() + ": " + refused.message());
+            retryAsRefused(claim, refused.code() + ": " + refused.message());
         } else if (answer instanceof Acceptance.Deferred deferred
                 && order.payment() != null
                 && Set.of("payment_unknown", "provider_unknown").contains(deferred.code())) {
             // The carried payment may be wrong, so the shop must be able to correct it. It is still tried again.
-            refuse(claim, deferred.code() + ": " + deferred.message());
+            retryAsRefused(claim, deferred.code() + ": " + deferred.message());
         } else if (answer instanceof Acceptance.Deferred deferred) {
             if (deferred.code().equals("payment_unknown")) {
                 outbox.registerAgain(order.paymentId());
@@ -144,7 +144,7 @@ final class Delivery {
      * Whether the refund under the order's key is that order. A carried payment may be stored under another id, such as ch_1 under pi_1.
      * Only the service's answer then tells that refund from one of another payment.
      */
-    private static boolean isOf(NewRefund order, Acceptance answer, Refund stored) {
+    private static boolean isSameRefund(NewRefund order, Acceptance answer, Refund stored) {
         boolean isStored = answer instanceof Acceptance.Accepted
                 || answer instanceof Acceptance.AlreadyAccepted
                 || (answer instanceof Acceptance.Refused refused
@@ -157,20 +157,20 @@ final class Delivery {
 
     private Optional<Refund> status(String key) {
         Optional<Refund> refund = client.status(key);
-        credentialsRefused = null;
+        credentialsError = null;
         return refund;
     }
 
-    private void tell(Claim claim, Refund refund) {
+    private void notifyListeners(Claim claim, Refund refund) {
         String outcome = outcome(refund);
-        Duration next = nextRead(claim, outcome != null);
-        if (outcome == null || outcome.equals(claim.heard())) {
-            outbox.inOwn(() -> outbox.settle(claim, claim.heard(), next));
+        Duration next = delayUntilNextRead(claim, outcome != null);
+        if (outcome == null || outcome.equals(claim.lastNotifiedOutcome())) {
+            outbox.inOwnTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), next));
             return;
         }
-        shops.executeWithoutResult(transaction -> {
+        listenerTransactions.executeWithoutResult(transaction -> {
             outbox.requireTransaction();
-            if (outbox.settle(claim, outcome, next)) {
+            if (outbox.markDelivered(claim, outcome, next)) {
                 listeners.accept(refund);
             }
         });
@@ -185,39 +185,39 @@ final class Delivery {
     }
 
     /** The older a refund, the less often it is read. Null once it is no longer watched. */
-    private @Nullable Duration nextRead(Claim claim, boolean closed) {
+    private @Nullable Duration delayUntilNextRead(Claim claim, boolean closed) {
         if (!closed) {
-            return between(Duration.ofMillis(250), claim.age().dividedBy(4), Duration.ofMinutes(5));
+            return clamp(Duration.ofMillis(250), claim.age().dividedBy(4), Duration.ofMinutes(5));
         }
         return claim.age().compareTo(watchFor) >= 0
                 ? null
-                : between(Duration.ofSeconds(30), claim.age(), Duration.ofDays(1));
+                : clamp(Duration.ofSeconds(30), claim.age(), Duration.ofDays(1));
     }
 
     /** A refund that has an outcome does not wait for anything, so it must not look like money that is still owed. */
-    private void unanswered(Claim claim, String problem) {
-        if (claim.heard() == null) {
+    private void handleNoAnswer(Claim claim, String problem) {
+        if (claim.lastNotifiedOutcome() == null) {
             retry(claim, problem);
         } else {
-            outbox.inOwn(() -> outbox.settle(claim, claim.heard(), Duration.ofMinutes(1)));
+            outbox.inOwnTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), Duration.ofMinutes(1)));
         }
     }
 
     private void retry(Claim claim, String problem) {
         LOG.warn("{} waits: {}", claim.label(), problem);
-        outbox.retry(claim, problem, false, pause(claim));
+        outbox.retry(claim, problem, false, retryDelay(claim));
     }
 
-    private void refuse(Claim claim, String problem) {
+    private void retryAsRefused(Claim claim, String problem) {
         LOG.error("{} is refused; correct it under the same key or id: {}", claim.label(), problem);
-        outbox.retry(claim, problem, true, pause(claim));
+        outbox.retry(claim, problem, true, retryDelay(claim));
     }
 
-    private static Duration pause(Claim claim) {
-        return between(Duration.ofSeconds(1), claim.waited().dividedBy(4), Duration.ofMinutes(5));
+    private static Duration retryDelay(Claim claim) {
+        return clamp(Duration.ofSeconds(1), claim.waited().dividedBy(4), Duration.ofMinutes(5));
     }
 
-    private static Duration between(Duration least, Duration wanted, Duration most) {
-        return Collections.min(List.of(most, Collections.max(List.of(least, wanted))));
+    private static Duration clamp(Duration min, Duration wanted, Duration max) {
+        return Collections.min(List.of(max, Collections.max(List.of(min, wanted))));
     }
 }

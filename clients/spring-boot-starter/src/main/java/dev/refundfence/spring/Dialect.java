@@ -20,18 +20,18 @@ enum Dialect {
             "SELECT CONCAT(CURRENT_CATALOG, '.', CURRENT_SCHEMA), COALESCE(DATABASE_PATH(), 'memory')");
 
     /** The resource that creates the table. */
-    final String script;
+    final String createTableScript;
 
     /** Ends an {@code INSERT}, so that a duplicate key does not fail it. PostgreSQL would abort the caller's transaction. */
     final String ignoreDuplicate;
 
     /** Selects the schema and the server of a {@link TableLocation}. */
-    final String locate;
+    final String locationQuery;
 
-    Dialect(String script, String ignoreDuplicate, String locate) {
-        this.script = script;
+    Dialect(String createTableScript, String ignoreDuplicate, String locationQuery) {
+        this.createTableScript = createTableScript;
         this.ignoreDuplicate = ignoreDuplicate;
-        this.locate = locate;
+        this.locationQuery = locationQuery;
     }
 
     /** {@code product}: the name that the JDBC driver reports. */

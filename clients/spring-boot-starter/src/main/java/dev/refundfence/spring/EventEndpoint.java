@@ -20,7 +20,7 @@ final class EventEndpoint {
     static final String PATH = "/refund-fence/events";
 
     private static final Logger LOG = LoggerFactory.getLogger(EventEndpoint.class);
-    private static final int LARGEST_BODY = 64 * 1024;
+    private static final int MAX_BODY_BYTES = 64 * 1024;
 
     private final Webhook signature;
     private final OutboxRelay relay;
@@ -37,7 +37,7 @@ final class EventEndpoint {
 
     ServerResponse receive(ServerRequest request) throws IOException {
         String body =
-                new String(request.servletRequest().getInputStream().readNBytes(LARGEST_BODY), StandardCharsets.UTF_8);
+                new String(request.servletRequest().getInputStream().readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
         Map<String, List<String>> headers = new HashMap<>();
         List.of("webhook-id", "webhook-timestamp", "webhook-signature")
                 .forEach(name -> headers.put(name, request.headers().header(name)));

@@ -47,7 +47,7 @@ final class OpenTransactions implements TransactionExecutionListener {
 
     /** Whether a write on this thread's connection is committed or rolled back with a transaction that may write. */
     boolean isOpenOnThisThread() {
-        ConnectionHolder connection = bound();
+        ConnectionHolder connection = boundConnection();
         return connection != null && (open.contains(connection) || isOpenUnobserved(connection));
     }
 
@@ -71,7 +71,7 @@ final class OpenTransactions implements TransactionExecutionListener {
 
     @Override
     public void beforeBegin(TransactionExecution transaction) {
-        ConnectionHolder connection = bound();
+        ConnectionHolder connection = boundConnection();
         if (connection != null) {
             boundBeforeBegin.put(transaction, connection);
         }
@@ -80,7 +80,7 @@ final class OpenTransactions implements TransactionExecutionListener {
     @Override
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         ConnectionHolder earlier = boundBeforeBegin.remove(transaction);
-        ConnectionHolder connection = bound();
+        ConnectionHolder connection = boundConnection();
         // A savepoint, or a transaction of another database, binds no new connection.
         if (failure == null
                 && connection != null
@@ -88,21 +88,21 @@ final class OpenTransactions implements TransactionExecutionListener {
                 && !transaction.isReadOnly()
                 && TransactionSynchronizationManager.isSynchronizationActive()) {
             open.add(connection);
-            TransactionSynchronizationManager.registerSynchronization(new Closing(connection));
+            TransactionSynchronizationManager.registerSynchronization(new RemoveWhenTransactionEnds(connection));
         }
     }
 
-    private @Nullable ConnectionHolder bound() {
+    private @Nullable ConnectionHolder boundConnection() {
         return TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder connection
                 ? connection
                 : null;
     }
 
     /** Runs before all of the shop's callbacks. A listener's own {@code afterCommit} would run after them. */
-    private final class Closing implements TransactionSynchronization, PriorityOrdered {
+    private final class RemoveWhenTransactionEnds implements TransactionSynchronization, PriorityOrdered {
         private final ConnectionHolder connection;
 
-        Closing(ConnectionHolder connection) {
+        RemoveWhenTransactionEnds(ConnectionHolder connection) {
             this.connection = connection;
         }
 

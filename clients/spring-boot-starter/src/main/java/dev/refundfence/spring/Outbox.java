@@ -25,20 +25,20 @@ final class Outbox {
     static final String PAYMENT = "payment";
     static final String REFUND = "refund";
 
-    private static final int LONGEST_PROBLEM = 500;
-    private static final String FENCE = " WHERE kind = ? AND name = ? AND attempt = ?";
+    private static final int MAX_PROBLEM_LENGTH = 500;
+    private static final String WHERE_CLAIM_IS_CURRENT = " WHERE kind = ? AND name = ? AND attempt = ?";
 
     // A refund waits for its payment's registrations, because one may raise the amount or declare this very refund.
     // It waits for a refused one too, because the id may then name another payment.
     private static final String NEXT_DUE = """
-            SELECT kind, name, payment_id, body, traceparent, delivered, heard, attempt, waiting_since, created_at FROM refund_outbox o
+            SELECT kind, name, payment_id, body, traceparent, delivered, last_notified_outcome, attempt, waiting_since, created_at FROM refund_outbox o
             WHERE due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
                 WHERE p.kind = 'payment' AND p.payment_id = o.payment_id AND NOT p.delivered))
             ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED""";
 
     private final DataSource database;
     private final JdbcTemplate jdbc;
-    private final TransactionTemplate own;
+    private final TransactionTemplate ownTransactions;
     private final Clock clock;
     private final OpenTransactions transactions;
     private final Dialect dialect;
@@ -58,7 +58,7 @@ final class Outbox {
             String body,
             @Nullable String traceParent,
             boolean delivered,
-            @Nullable String heard,
+            @Nullable String lastNotifiedOutcome,
             long attempt,
             Duration waited,
             Duration age) {
@@ -70,7 +70,7 @@ final class Outbox {
     }
 
     /** One version of a payment. {@code refused}: whether the service has refused it. */
-    record Registration(String name, String body, boolean refused) {}
+    record PaymentRow(String name, String body, boolean refused) {}
 
     /** The rows that are undelivered or have a problem. {@code problems}: those of the oldest few, each with its row's name. */
     record Backlog(long rows, Duration longestWait, List<String> problems) {}
@@ -80,9 +80,9 @@ final class Outbox {
         this.transactions = transactions;
         this.clock = clock;
         jdbc = new JdbcTemplate(database);
-        own = new TransactionTemplate(new DataSourceTransactionManager(database));
+        ownTransactions = new TransactionTemplate(new DataSourceTransactionManager(database));
         // At MySQL's default level a claim would lock the gap into which the shop inserts.
-        own.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
+        ownTransactions.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
         String product =
                 jdbc.execute((ConnectionCallback<String>) c -> c.getMetaData().getDatabaseProductName());
         dialect = Dialect.of(String.valueOf(product));
@@ -90,9 +90,9 @@ final class Outbox {
 
     /** Creates the table if it is missing and that is allowed, and otherwise says where its definition is. */
     void requireTable(boolean mayCreate) {
-        var script = new ClassPathResource(dialect.script, Outbox.class);
+        var script = new ClassPathResource(dialect.createTableScript, Outbox.class);
         try {
-            inOwn(() -> jdbc.queryForList("SELECT name FROM refund_outbox WHERE FALSE"));
+            inOwnTransaction(() -> jdbc.queryForList("SELECT name FROM refund_outbox WHERE FALSE"));
         } catch (BadSqlGrammarException missing) {
             if (!mayCreate) {
                 throw new IllegalStateException(
@@ -100,7 +100,7 @@ final class Outbox {
                                 + " from the starter's jar, or set refund-fence.outbox.create-table=true",
                         missing);
             }
-            own.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
+            ownTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
         }
         // On a new thread, as the relay's are. This one may still have a tenant from the shop's migrations.
         CompletableFuture.runAsync(this::locateRelayTable, task -> new Thread(task).start())
@@ -109,7 +109,7 @@ final class Outbox {
 
     /** Records which table the relay works on. Call it on a thread that has no tenant. */
     void locateRelayTable() {
-        relayTable = inOwn(this::locate);
+        relayTable = inOwnTransaction(this::locate);
     }
 
     private TableLocation locate() {
@@ -157,7 +157,7 @@ final class Outbox {
                     now,
                     now);
         }
-        boolean waitsInVain = !jdbc.queryForList(
+        boolean waitsForRefusedPayment = !jdbc.queryForList(
                         "SELECT 1 FROM refund_outbox o JOIN refund_outbox p ON p.kind = 'payment' AND p.payment_id = o.payment_id"
                                 + " WHERE o.kind = ? AND o.name = ? AND p.refused",
                         kind,
@@ -172,21 +172,21 @@ final class Outbox {
                 now,
                 kind,
                 name,
-                waitsInVain);
+                waitsForRefusedPayment);
         // Locked, so that it shows a row that is newer than the transaction's snapshot.
         return Objects.requireNonNull(jdbc.queryForObject(read + " FOR UPDATE", String.class, kind, name));
     }
 
     /** That payment's rows, as the caller's transaction sees them. Takes no lock. */
-    List<Registration> registrations(String paymentId) {
+    List<PaymentRow> paymentRows(String paymentId) {
         return jdbc.query(
                 "SELECT name, body, refused FROM refund_outbox WHERE kind = 'payment' AND payment_id = ?",
-                (row, number) -> new Registration(row.getString(1), row.getString(2), row.getBoolean(3)),
+                (row, number) -> new PaymentRow(row.getString(1), row.getString(2), row.getBoolean(3)),
                 paymentId);
     }
 
     /** In the caller's transaction. A row that the service has taken meanwhile stays. */
-    void deleteIfRefused(Registration row) {
+    void deleteIfRefused(PaymentRow row) {
         jdbc.update("DELETE FROM refund_outbox WHERE kind = 'payment' AND name = ? AND refused", row.name());
     }
 
@@ -194,7 +194,7 @@ final class Outbox {
     @Nullable
     Claim claim(long dueBy, Duration lease) {
         long now = clock.millis();
-        List<Claim> due = inOwn(() -> {
+        List<Claim> due = inOwnTransaction(() -> {
             List<Claim> rows = jdbc.query(
                     NEXT_DUE,
                     (row, number) -> new Claim(
@@ -204,7 +204,7 @@ final class Outbox {
                             row.getString("body"),
                             row.getString("traceparent"),
                             row.getBoolean("delivered"),
-                            row.getString("heard"),
+                            row.getString("last_notified_outcome"),
                             row.getLong("attempt") + 1,
                             Duration.ofMillis(
                                     row.getObject("waiting_since") == null ? 0 : now - row.getLong("waiting_since")),
@@ -227,13 +227,13 @@ final class Outbox {
      * @param dueIn null if nothing is left to do
      * @return false if the claim was superseded, so that nothing was written
      */
-    boolean settle(Claim claim, @Nullable String heard, @Nullable Duration dueIn) {
+    boolean markDelivered(Claim claim, @Nullable String lastNotifiedOutcome, @Nullable Duration dueIn) {
         long now = clock.millis();
         return 1
                 == jdbc.update(
-                        "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE, heard = ?, problem = NULL, waiting_since = NULL,"
-                                + " due_at = ?, finished_at = ?" + FENCE,
-                        heard,
+                        "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE, last_notified_outcome = ?, problem = NULL, waiting_since = NULL,"
+                                + " due_at = ?, finished_at = ?" + WHERE_CLAIM_IS_CURRENT,
+                        lastNotifiedOutcome,
                         dueIn == null ? null : now + dueIn.toMillis(),
                         dueIn == null ? now : null,
                         claim.kind(),
@@ -244,11 +244,11 @@ final class Outbox {
     /** Records why the attempt failed, unless the claim was superseded. {@code refused}: whether the order itself is wrong. */
     void retry(Claim claim, String problem, boolean refused, Duration dueIn) {
         long now = clock.millis();
-        inOwn(() -> jdbc.update(
+        inOwnTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET refused = refused OR ?, problem = ?, waiting_since = COALESCE(waiting_since, ?), due_at = ?"
-                        + FENCE,
+                        + WHERE_CLAIM_IS_CURRENT,
                 refused,
-                problem.substring(0, Math.min(problem.length(), LONGEST_PROBLEM)),
+                problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_LENGTH)),
                 now,
                 now + dueIn.toMillis(),
                 claim.kind(),
@@ -259,7 +259,7 @@ final class Outbox {
     /** Has that payment registered again, if it is in the outbox. */
     void registerAgain(String paymentId) {
         long now = clock.millis();
-        inOwn(() -> jdbc.update(
+        inOwnTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET delivered = FALSE, waiting_since = ?, due_at = ? WHERE kind = 'payment' AND payment_id = ? AND delivered",
                 now,
                 now,
@@ -268,7 +268,7 @@ final class Outbox {
 
     /** Makes that refund due, and supersedes a claim that may have read it before its change. */
     void makeDue(String key) {
-        inOwn(() -> jdbc.update(
+        inOwnTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?",
                 clock.millis(),
                 key));
@@ -276,7 +276,7 @@ final class Outbox {
 
     /** Makes every row that has work left due at time zero, and supersedes their claims. */
     void makeAllDue() {
-        inOwn(() -> jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
+        inOwnTransaction(() -> jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
     }
 
     /**
@@ -286,8 +286,8 @@ final class Outbox {
      * the old request would call that listener again, and 60.00 would be paid.
      */
     void prune(Duration retention) {
-        inOwn(() -> jdbc.update(
-                "DELETE FROM refund_outbox WHERE finished_at < ? AND due_at IS NULL AND (kind = 'payment' OR heard LIKE 'SUCCEEDED%')",
+        inOwnTransaction(() -> jdbc.update(
+                "DELETE FROM refund_outbox WHERE finished_at < ? AND due_at IS NULL AND (kind = 'payment' OR last_notified_outcome LIKE 'SUCCEEDED%')",
                 clock.millis() - retention.toMillis()));
     }
 
@@ -306,7 +306,7 @@ final class Outbox {
     }
 
     /** Runs {@code work} in a transaction of the outbox's own. */
-    <T> T inOwn(Supplier<T> work) {
-        return Objects.requireNonNull(own.execute(status -> work.get()));
+    <T> T inOwnTransaction(Supplier<T> work) {
+        return Objects.requireNonNull(ownTransactions.execute(status -> work.get()));
     }
 }

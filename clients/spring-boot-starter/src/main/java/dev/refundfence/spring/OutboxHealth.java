@@ -19,7 +19,7 @@ record OutboxHealth(String status, Map<String, Object> details) {
         details.put("waiting", backlog.rows());
         details.put("longestWaitSeconds", backlog.longestWait().toSeconds());
         details.put("problems", backlog.problems());
-        String refused = delivery.credentialsRefused();
+        String refused = delivery.credentialsError();
         if (refused != null) {
             details.put("error", refused);
             return new OutboxHealth("DOWN", details);

@@ -25,7 +25,7 @@ public final class OutboxRelay implements SmartLifecycle {
     private final Delivery delivery;
     private final RefundFenceProperties.OutboxSettings settings;
     private final Clock clock;
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore wakeUps = new Semaphore(0);
     private volatile @Nullable ExecutorService threads;
 
     OutboxRelay(Outbox outbox, Delivery delivery, RefundFenceProperties.OutboxSettings settings, Clock clock) {
@@ -54,8 +54,8 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     void wake() {
-        if (news.availablePermits() < settings.threads()) {
-            news.release();
+        if (wakeUps.availablePermits() < settings.threads()) {
+            wakeUps.release();
         }
     }
 
@@ -71,8 +71,8 @@ public final class OutboxRelay implements SmartLifecycle {
     private void work(ExecutorService pool) {
         try {
             while (!pool.isShutdown()) {
-                if (!survives(() -> advanceOne(clock.millis()))) {
-                    var unused = news.tryAcquire(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+                if (!runLoggingFailures(() -> advanceOne(clock.millis()))) {
+                    var unused = wakeUps.tryAcquire(IDLE_MILLIS, TimeUnit.MILLISECONDS);
                 }
             }
         } catch (InterruptedException stopped) {
@@ -80,17 +80,17 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    private void keepHouse(ExecutorService pool) {
+    private void runHousekeeping(ExecutorService pool) {
         boolean credentialsAccepted = false;
         try {
             while (!pool.isShutdown()) {
-                survives(() -> {
+                runLoggingFailures(() -> {
                     // The server and the login can both change while the shop runs.
                     outbox.locateRelayTable();
                     outbox.prune(settings.retention());
                     return true;
                 });
-                credentialsAccepted = credentialsAccepted || survives(delivery::checkCredentials);
+                credentialsAccepted = credentialsAccepted || runLoggingFailures(delivery::checkCredentials);
                 TimeUnit.SECONDS.sleep(HOUSEKEEPING_SECONDS);
             }
         } catch (InterruptedException stopped) {
@@ -99,7 +99,7 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     // Errors too: a listener's missing class must not end the thread that delivers all other refunds.
-    private static boolean survives(BooleanSupplier work) {
+    private static boolean runLoggingFailures(BooleanSupplier work) {
         try {
             return work.getAsBoolean();
         } catch (RuntimeException | Error e) {
@@ -116,7 +116,7 @@ public final class OutboxRelay implements SmartLifecycle {
             pool.execute(() -> work(pool));
         }
         if (settings.threads() > 0) {
-            pool.execute(() -> keepHouse(pool));
+            pool.execute(() -> runHousekeeping(pool));
         }
         threads = pool;
     }

@@ -117,7 +117,7 @@ public final class RefundFenceAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(TemporalRefundClient.class)
     @ConditionalOnMissingBean(RefundClient.class)
-    static class ThroughTemporal implements DisposableBean {
+    static class TemporalClientConfiguration implements DisposableBean {
         // No bean, because the shop may have its own connection to Temporal.
         private @Nullable WorkflowServiceStubs connection;
 
@@ -148,7 +148,7 @@ public final class RefundFenceAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(RouterFunction.class)
     @ConditionalOnProperty("refund-fence.events-secret")
-    static class Events {
+    static class EventsConfiguration {
         @Bean
         RouterFunction<ServerResponse> refundFenceEvents(RefundFenceProperties settings, OutboxRelay relay) {
             EventEndpoint endpoint = new EventEndpoint(Objects.requireNonNull(settings.eventsSecret()), relay);
@@ -160,7 +160,7 @@ public final class RefundFenceAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(MeterBinder.class)
-    static class Gauges {
+    static class MetricsConfiguration {
         @Bean
         MeterBinder refundFenceGauges(Outbox outbox) {
             return registry -> {
@@ -179,7 +179,7 @@ public final class RefundFenceAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
-    static class HealthOfBoot4 {
+    static class Boot4HealthConfiguration {
         @Bean
         HealthIndicator refundFenceHealthIndicator(Outbox outbox, Delivery delivery) {
             return () -> {
@@ -193,7 +193,7 @@ public final class RefundFenceAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
-    static class HealthOfBoot3 {
+    static class Boot3HealthConfiguration {
         @Bean("refundFence")
         org.springframework.boot.actuate.health.HealthIndicator health(Outbox outbox, Delivery delivery) {
             return () -> {

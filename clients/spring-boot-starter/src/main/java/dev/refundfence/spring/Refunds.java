@@ -40,9 +40,9 @@ public final class Refunds {
      */
     public void register(NewPayment payment) {
         outbox.requireTransaction();
-        List<Outbox.Registration> before = outbox.registrations(payment.paymentId());
-        boolean allRefused = before.stream().allMatch(Outbox.Registration::refused);
-        for (Outbox.Registration row : before) {
+        List<Outbox.PaymentRow> before = outbox.paymentRows(payment.paymentId());
+        boolean allRefused = before.stream().allMatch(Outbox.PaymentRow::refused);
+        for (Outbox.PaymentRow row : before) {
             NewPayment other = Orders.payment(row.body());
             boolean isSame = other.isSameAtProviderAs(payment);
             if (!row.refused() && !isSame) {

@@ -20,7 +20,7 @@ record TableLocation(String schema, String server, String login) {
         DatabaseMetaData metadata = connection.getMetaData();
         String login = metadata.getURL() + " " + metadata.getUserName();
         try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(dialect.locate)) {
+                ResultSet row = statement.executeQuery(dialect.locationQuery)) {
             row.next();
             return new TableLocation(row.getString(1), row.getString(2), login);
         }

@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FakeRefundClient implements RefundClient {
 
-    private record Fate(State state, @Nullable String code) {}
+    private record Outcome(State state, @Nullable String code) {}
 
-    private static final Fate SUCCESS = new Fate(State.SUCCEEDED, null);
+    private static final Outcome SUCCESS = new Outcome(State.SUCCEEDED, null);
 
     /** {@code earlierMinor}: the sum of its earlier refunds. */
-    private record Payment(NewPayment named, Money captured, long earlierMinor) {}
+    private record Payment(NewPayment registered, Money captured, long earlierMinor) {}
 
     private final Map<String, Payment> payments = new HashMap<>();
     private final Map<String, Money> capturedAtProvider = new HashMap<>();
@@ -46,7 +46,7 @@ public final class FakeRefundClient implements RefundClient {
     private final Set<String> disputed = new HashSet<>();
     private final Map<String, Refund> refunds = new LinkedHashMap<>();
     private final Map<String, Acceptance> storedRefusals = new HashMap<>();
-    private final Map<String, Fate> fates = new HashMap<>();
+    private final Map<String, Outcome> plannedOutcomes = new HashMap<>();
     private boolean sendsPaused;
     private boolean down;
     private boolean providerDown;
@@ -65,29 +65,29 @@ public final class FakeRefundClient implements RefundClient {
 
     /** The provider declines this refund with that code: when it is sent, or now if it is in review. */
     public synchronized void fail(String key, String code) {
-        choose(key, new Fate(State.FAILED, code));
+        planOutcome(key, new Outcome(State.FAILED, code));
     }
 
     /** This refund goes to review when it is sent, and stays there until {@link #succeed} or {@link #fail}. */
     public synchronized void review(String key) {
-        choose(key, new Fate(State.MANUAL_REVIEW, null));
+        planOutcome(key, new Outcome(State.MANUAL_REVIEW, null));
     }
 
     /** This refund succeeds: when it is sent, or now if it is in review. */
     public synchronized void succeed(String key) {
-        choose(key, SUCCESS);
+        planOutcome(key, SUCCESS);
     }
 
     /** The bank returns this succeeded refund, and its amount can be refunded again. */
     public synchronized void comeBack(String key) {
-        move(inState(key, State.SUCCEEDED), new Fate(State.RETURNED, null));
+        setOutcome(requireState(key, State.SUCCEEDED), new Outcome(State.RETURNED, null));
     }
 
     /** Operators pay this failed, returned or reviewed refund by a bank transfer. */
     public synchronized void payAnotherWay(String key) {
-        move(
-                inState(key, State.FAILED, State.RETURNED, State.MANUAL_REVIEW),
-                new Fate(State.PAID_ANOTHER_WAY, "paid_another_way"));
+        setOutcome(
+                requireState(key, State.FAILED, State.RETURNED, State.MANUAL_REVIEW),
+                new Outcome(State.PAID_ANOTHER_WAY, "paid_another_way"));
     }
 
     /** The customer disputes this payment, so that it accepts no further refund. */
@@ -134,7 +134,7 @@ public final class FakeRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund order) {
-        return call(() -> order.payment() == null ? acceptOnce(order) : acceptWith(order.payment(), order));
+        return call(() -> order.payment() == null ? acceptOnce(order) : registerAndAccept(order.payment(), order));
     }
 
     @Override
@@ -152,7 +152,7 @@ public final class FakeRefundClient implements RefundClient {
                 return Cancellation.NOT_FOUND;
             }
             if (refund.state() == State.READY || refund.state() == State.CANCELLED) {
-                move(refund, new Fate(State.CANCELLED, null));
+                setOutcome(refund, new Outcome(State.CANCELLED, null));
                 return Cancellation.CANCELLED;
             }
             return refund.state().isClosed() ? Cancellation.ALREADY_CLOSED : Cancellation.ALREADY_BEGUN;
@@ -176,7 +176,7 @@ public final class FakeRefundClient implements RefundClient {
 
     private Registration store(String id, NewPayment payment) {
         Payment stored = payments.get(id);
-        if (stored == null ? ownerOf(payment) != null : !stored.named().isSameAtProviderAs(payment)) {
+        if (stored == null ? registeredIdOf(payment) != null : !stored.registered().isSameAtProviderAs(payment)) {
             return new Registration.Refused(
                     "payment_conflict", "payment_id names another payment, or this payment has another id");
         }
@@ -204,10 +204,10 @@ public final class FakeRefundClient implements RefundClient {
             return new Registration.Refused(
                     "history_invalid", "earlier_refunds: they exceed what was captured, or a key names another refund");
         }
-        var named = new NewPayment(
+        var registered = new NewPayment(
                 id, payment.provider(), payment.providerAccount(), payment.providerPaymentId(), captured, List.of());
-        payments.put(id, new Payment(named, captured, earlierMinor));
-        keyed.forEach(this::declare);
+        payments.put(id, new Payment(registered, captured, earlierMinor));
+        keyed.forEach(this::storeEarlierRefund);
         return stored == null ? new Registration.Registered() : new Registration.Same();
     }
 
@@ -222,20 +222,20 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     /** If both systems have got a request, and it is not sent here yet, operators decide. */
-    private void declare(Refund earlier) {
+    private void storeEarlierRefund(Refund earlier) {
         Refund asked = refunds.putIfAbsent(earlier.key(), earlier);
         if (asked == null) {
             earlierKeys.add(earlier.key());
         } else if (asked.state() == State.READY) {
-            move(asked, new Fate(State.MANUAL_REVIEW, null));
+            setOutcome(asked, new Outcome(State.MANUAL_REVIEW, null));
         }
     }
 
     /** Two ids name one payment if at most one of them is the caller's own. */
-    private Acceptance acceptWith(NewPayment payment, NewRefund order) {
-        String owner = ownerOf(payment);
-        String id = owner != null && List.of(owner, payment.paymentId()).contains(payment.providerPaymentId())
-                ? owner
+    private Acceptance registerAndAccept(NewPayment payment, NewRefund order) {
+        String registeredId = registeredIdOf(payment);
+        String id = registeredId != null && List.of(registeredId, payment.paymentId()).contains(payment.providerPaymentId())
+                ? registeredId
                 : payment.paymentId();
         if (store(id, payment) instanceof Registration.Refused refused && !isStored(order, id)) {
             return Acceptance.ofRefusal(refused.code(), "payment: " + refused.message());
@@ -274,8 +274,8 @@ public final class FakeRefundClient implements RefundClient {
         }
         Money captured = larger(
                 payment.captured(),
-                capturedAtProvider.getOrDefault(payment.named().providerPaymentId(), payment.captured()));
-        if (order.amount().minor() > captured.minor() - payment.earlierMinor() - taken(order.paymentId())) {
+                capturedAtProvider.getOrDefault(payment.registered().providerPaymentId(), payment.captured()));
+        if (order.amount().minor() > captured.minor() - payment.earlierMinor() - usedMinor(order.paymentId())) {
             return storeRefusal(order, "exceeds_refundable", "amount_minor: more than is left of the payment");
         }
         Refund ready = new Refund(order, State.READY, null, null, null, null);
@@ -291,7 +291,7 @@ public final class FakeRefundClient implements RefundClient {
         return refusal;
     }
 
-    private long taken(String paymentId) {
+    private long usedMinor(String paymentId) {
         Set<State> released = Set.of(State.FAILED, State.RETURNED, State.CANCELLED);
         return refunds.values().stream()
                 .filter(refund -> refund.order().paymentId().equals(paymentId) && !released.contains(refund.state()))
@@ -302,33 +302,33 @@ public final class FakeRefundClient implements RefundClient {
 
     private void sendIfReady(Refund refund) {
         if (!sendsPaused && refund.state() == State.READY) {
-            move(refund, fates.getOrDefault(refund.key(), SUCCESS));
+            setOutcome(refund, plannedOutcomes.getOrDefault(refund.key(), SUCCESS));
         }
     }
 
-    private void choose(String key, Fate fate) {
+    private void planOutcome(String key, Outcome outcome) {
         Refund refund = refunds.get(key);
         if (refund == null || refund.state() == State.READY) {
-            fates.put(key, fate);
+            plannedOutcomes.put(key, outcome);
         } else {
-            move(inState(key, State.MANUAL_REVIEW), fate);
+            setOutcome(requireState(key, State.MANUAL_REVIEW), outcome);
         }
     }
 
-    private void move(Refund refund, Fate fate) {
-        boolean paid = fate.state() == State.SUCCEEDED;
+    private void setOutcome(Refund refund, Outcome outcome) {
+        boolean paid = outcome.state() == State.SUCCEEDED;
         refunds.put(
                 refund.key(),
                 new Refund(
                         refund.order(),
-                        fate.state(),
+                        outcome.state(),
                         paid ? refund.order().amount() : null,
                         paid ? "fake-" + refund.key() : refund.providerRefundId(),
-                        fate.code(),
-                        fate.state() == State.MANUAL_REVIEW ? "outcome_unknown" : null));
+                        outcome.code(),
+                        outcome.state() == State.MANUAL_REVIEW ? "outcome_unknown" : null));
     }
 
-    private Refund inState(String key, State... allowed) {
+    private Refund requireState(String key, State... allowed) {
         Refund refund = refunds.get(key);
         if (refund == null || !List.of(allowed).contains(refund.state())) {
             throw new IllegalStateException("refund " + key + " must be one of " + List.of(allowed) + ", but is "
@@ -338,9 +338,9 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     /** The id under which the provider's payment is registered; null if it is not. */
-    private @Nullable String ownerOf(NewPayment payment) {
+    private @Nullable String registeredIdOf(NewPayment payment) {
         return payments.values().stream()
-                .map(Payment::named)
+                .map(Payment::registered)
                 .filter(other -> other.provider().equals(payment.provider())
                         && other.providerPaymentId().equals(payment.providerPaymentId()))
                 .map(NewPayment::paymentId)
