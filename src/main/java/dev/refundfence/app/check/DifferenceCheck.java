@@ -26,12 +26,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Checks a provider without keys: reads a test payment, makes one refund, and sees whether the total rises by just that. The refund is of
- * the smallest amount, or of the whole payment where there are no partial ones. For one run on one thread.
+ * Checks a provider that has no idempotency keys, and shows only a payment's refunded total. It reads a test payment,
+ * makes one refund, and checks that the total rises by exactly that amount. The refund is of the smallest amount, or of
+ * the whole payment if the provider has no partial refunds. Use an instance once, on one thread.
  */
 public final class DifferenceCheck {
 
-    // Such providers lock an account out that asks often.
+    // These providers lock out an account that calls too often.
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ProviderGateway gateway;
@@ -41,7 +42,7 @@ public final class DifferenceCheck {
     private final Consumer<String> progress;
     private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
 
-    /** {@code captured}: the payment's amount. {@code progress}: takes a line before each step. */
+    /** {@code captured} is the payment's amount. {@code progress} receives a line of text before each step. */
     public DifferenceCheck(ProviderGateway gateway, Subject subject, Money captured, Consumer<String> progress) {
         this.gateway = gateway;
         this.contract = gateway.contract();
@@ -50,7 +51,7 @@ public final class DifferenceCheck {
         this.progress = progress;
     }
 
-    /** Runs it, and returns a finding for each promise that such a provider makes. */
+    /** Runs the check, and returns a finding for each promise that applies to a provider without keys. */
     public List<Finding> run() throws InterruptedException {
         PaymentRead read = readPayment();
         findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, read));
@@ -69,7 +70,7 @@ public final class DifferenceCheck {
         }
         return Stream.of(Promise.CREDENTIALS, Promise.PREREQUISITES, Promise.AMOUNTS, Promise.LOST_REPLY, Promise.DELAY)
                 .map(promise -> findings.getOrDefault(
-                        promise, new Finding(promise, NOT_CHECKABLE, "It needs what failed above.")))
+                        promise, new Finding(promise, NOT_CHECKABLE, "It depends on a check that failed above.")))
                 .toList();
     }
 

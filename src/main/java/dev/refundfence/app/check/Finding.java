@@ -3,13 +3,13 @@ package dev.refundfence.app.check;
 import java.util.Locale;
 
 /**
- * What the check has seen of one promise.
+ * What {@code ./refunds provider check} has observed about one of a provider's promises.
  *
- * @param text what was seen, and what to do about it; it has no secret
+ * @param text what was observed, and what to do about it; it contains no secret
  */
 public record Finding(Promise promise, Verdict verdict, String text) {
 
-    /** The promises, in the order of the table. */
+    /** What we rely on a provider for, in the order of the printed table. */
     public enum Promise {
         CREDENTIALS("credentials and permissions"),
         PREREQUISITES("prerequisites"),
@@ -26,7 +26,6 @@ public record Finding(Promise promise, Verdict verdict, String text) {
             this.title = title;
         }
 
-        /** For people. */
         public String title() {
             return title;
         }
@@ -38,7 +37,7 @@ public record Finding(Promise promise, Verdict verdict, String text) {
         BROKEN,
         NOT_CHECKABLE;
 
-        /** As it is printed. */
+        /** The verdict as it is printed, such as {@code not checkable}. */
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }

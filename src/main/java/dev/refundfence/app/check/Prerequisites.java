@@ -12,12 +12,17 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.rules.SendRules;
 import java.util.List;
 
-/** Judges what stands first under "Set it up" on a provider's page, from a test payment that was taken as the shop's real ones are. */
+/**
+ * Checks that a provider's account and its payments are set up so that they can be refunded. The test payment must have
+ * been taken in the same way as the real ones. Each page in docs/providers lists these prerequisites.
+ */
 final class Prerequisites {
 
     private Prerequisites() {}
 
-    /** {@code read}: of the test payment. This may ask the provider about the account too. */
+    /**
+     * {@code read} is the provider's answer about the test payment. This may also ask the provider about the account.
+     */
     static Finding check(ProviderGateway gateway, PaymentRead read) {
         return switch (read) {
             case PaymentRead.NoAnswer missing -> {

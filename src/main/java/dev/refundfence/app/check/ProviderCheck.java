@@ -44,8 +44,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes two tiny refunds of a test payment through the real adapter, and compares what happens with the provider's contract. It uses no
- * database. For one run on one thread.
+ * Makes two tiny refunds of a test payment through the real adapter, and compares what happens with the provider's
+ * contract. It uses no database. Use an instance once, on one thread.
  */
 public final class ProviderCheck {
 
@@ -60,15 +60,15 @@ public final class ProviderCheck {
     private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
 
     /**
-     * What is checked.
+     * The test payment, and the check's options.
      *
-     * @param currency the payment's; null to read it from the provider
-     * @param maxWait the longest wait for a refund to show, and for a webhook
+     * @param currency the payment's currency; null to read it from the provider
+     * @param maxWait the longest wait for a refund to become visible, and for a webhook
      */
     public record Subject(
             String provider, String payment, @Nullable String currency, Duration maxWait) {}
 
-    /** {@code progress}: takes a line before each step. */
+    /** {@code progress} receives a line of text before each step. */
     public ProviderCheck(ProviderGateway gateway, Subject subject, Consumer<String> progress) {
         this.gateway = gateway;
         this.contract = gateway.contract();
@@ -95,11 +95,11 @@ public final class ProviderCheck {
         }
         return Stream.of(Promise.values())
                 .map(promise -> findings.getOrDefault(
-                        promise, new Finding(promise, NOT_CHECKABLE, "It needs what failed above.")))
+                        promise, new Finding(promise, NOT_CHECKABLE, "It depends on a check that failed above.")))
                 .toList();
     }
 
-    /** The amount of the first refund; null if the payment cannot be read. */
+    /** Reads the payment, and returns the amount for the first test refund; null if the payment cannot be read. */
     private @Nullable Money readPayment() {
         String currency = subject.currency();
         int earlierRefunds = 0;
@@ -146,7 +146,7 @@ public final class ProviderCheck {
         return order(gateway, subject, new Money(minor, smallest.currency()));
     }
 
-    /** A rendered order under a new key. */
+    /** Builds a send request under a new random key, with the provider's request body already rendered. */
     static CallOrder order(ProviderGateway gateway, Subject subject, Money amount) {
         var key = new RefundKey(
                 new Scope("provider-check"), new OperationKey(UUID.randomUUID().toString()));
@@ -162,7 +162,7 @@ public final class ProviderCheck {
         return withRenderedRequest.apply(gateway.render(withRenderedRequest.apply(null)));
     }
 
-    /** The refund's id; null if none was made as ordered. */
+    /** Sends the first test refund, and returns the provider's id of it; null if it was not made as requested. */
     private @Nullable String sendFirst(CallOrder order) {
         progress.accept("refunding " + order.amount());
         ProviderOutcome outcome = gateway.send(order).outcome();
@@ -229,7 +229,7 @@ public final class ProviderCheck {
     private void checkLostReply(CallOrder order) throws InterruptedException {
         progress.accept("refunding " + order.amount() + ", and dropping the reply");
         long sentAt = System.nanoTime();
-        // The dropped reply only judges what is found.
+        // The check acts as if this reply were lost. Its id is used only to verify that the right refund is found.
         ProviderOutcome droppedOutcome = gateway.send(order).outcome();
         String id = droppedOutcome.namedRefundId();
         Optional<Way> way = contract.lookup().way(false);
@@ -307,7 +307,7 @@ public final class ProviderCheck {
     private void awaitWebhook(@Nullable WebhookListener listener, CallOrder order, String id)
             throws InterruptedException {
         if (listener == null) {
-            addFinding(Promise.WEBHOOK, NOT_CHECKABLE, "Give --listen PORT, and let a tunnel bring the test webhooks there.");
+            addFinding(Promise.WEBHOOK, NOT_CHECKABLE, "Give --listen PORT, and forward the test webhooks there through a tunnel.");
             return;
         }
         progress.accept("waiting for the first refund's webhook");
@@ -343,7 +343,7 @@ public final class ProviderCheck {
         if (reported instanceof Failed) {
             addFinding(Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + reported.text() + ". " + ADVICE_OTHER_PAYMENT);
         }
-        // Where nothing can be looked up, our key in the webhook is what finds a refund whose reply was lost.
+        // At a provider without a look-up, only our key in the webhook can identify a refund whose reply was lost.
         if (!contract.lookup().findsWithoutId()
                 && !order.providerKey().value().equals(event.about().providerKey())) {
             addFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT);

@@ -20,7 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a provider's webhooks on this machine while a check runs, and stores nothing. Thread-safe. */
+/** Receives a provider's webhooks on this machine while a check runs, and stores nothing. Thread-safe. */
 public final class WebhookListener implements AutoCloseable {
 
     private static final int QUEUE_CAPACITY = 1_000;
@@ -29,7 +29,7 @@ public final class WebhookListener implements AutoCloseable {
     private final WebhookReader reader;
     private final BlockingQueue<WebhookMessage> received = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
 
-    /** Listens on the loopback address, at any path. {@code port}: zero for a free one. */
+    /** Listens on the loopback address, at any path. A {@code port} of zero picks a free one. */
     public WebhookListener(WebhookReader reader, int port) throws IOException {
         this.reader = reader;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
@@ -41,7 +41,7 @@ public final class WebhookListener implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** The next message, which is no batch; null if none comes in that time. */
+    /** The next message; null if none comes in that time. The messages of a batch are returned one by one. */
     @Nullable
     WebhookMessage next(Duration wait) throws InterruptedException {
         return received.poll(wait.toNanos(), TimeUnit.NANOSECONDS);

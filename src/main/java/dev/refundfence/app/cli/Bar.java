@@ -17,12 +17,12 @@ public final class Bar implements AutoCloseable {
     private final ProgressBar bar;
     private String lastLine = "";
 
-    /** {@code all}: the total number of steps. */
+    /** {@code all} is the total number of steps. */
     public Bar(String task, long all) {
         ProgressBarBuilder builder = new ProgressBarBuilder()
                 .setTaskName(task)
                 .setInitialMax(all)
-                // Keeps updating during a wait.
+                // Keeps the elapsed time running while no step is made.
                 .continuousUpdate();
         bar = Ansi.AUTO.enabled()
                 ? builder.setStyle(ProgressBarStyle.ASCII)
@@ -49,7 +49,7 @@ public final class Bar implements AutoCloseable {
                 .stripTrailing();
     }
 
-    /** The library renders the last state twice. */
+    /** Skips a repeated line, because the library renders the last state twice. */
     private synchronized void print(String line) {
         if (!line.equals(lastLine)) {
             System.out.println(line);
@@ -57,12 +57,10 @@ public final class Bar implements AutoCloseable {
         }
     }
 
-    /** Advances by one step. */
     public void step() {
         bar.step();
     }
 
-    /** Sets the number of completed steps. */
     public void reach(long done) {
         bar.stepTo(done);
     }

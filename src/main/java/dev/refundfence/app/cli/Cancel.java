@@ -7,7 +7,7 @@ import dev.refundfence.app.text.Cells;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Signs a cancel with the caller's secret. The desk cannot cancel in a caller's name, and curl cannot sign. */
+/** Cancels a refund through the callers' API. It exists because that request must be signed, which curl cannot do. */
 @Command(
         name = "cancel",
         mixinStandardHelpOptions = true,

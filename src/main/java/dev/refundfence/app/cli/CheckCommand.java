@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         })
 final class CheckCommand extends PrintingCommand {
 
-    /** The parent of {@code check}. */
+    /** The command {@code provider}, which only holds the subcommand {@code check}. */
     @Command(
             name = "provider",
             mixinStandardHelpOptions = true,
@@ -109,7 +109,7 @@ final class CheckCommand extends PrintingCommand {
         List<Finding> findings;
         if (gateway.contract().goesByDifference()) {
             Money amount = captured(gateway);
-            printProgress("This refunds " + (gateway.contract().terms().partial() ? "the smallest coin" : "all") + where);
+            printProgress("This refunds " + (gateway.contract().terms().partial() ? "the smallest amount" : "all") + where);
             findings = new DifferenceCheck(gateway, subject, amount, step -> printProgress("  " + step)).run();
         } else {
             printProgress("This makes two tiny refunds" + where);

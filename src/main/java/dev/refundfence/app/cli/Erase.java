@@ -8,7 +8,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Erases a payment's personal content through the operator API. */
 @Command(
         name = "erase",
         mixinStandardHelpOptions = true,

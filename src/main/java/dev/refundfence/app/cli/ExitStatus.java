@@ -14,7 +14,7 @@ public final class ExitStatus {
     /** A required service is unavailable. */
     public static final int SERVICE_MISSING = 3;
 
-    /** The work goes on after a person has acted. */
+    /** The work is not finished, and continues after a person has acted, for example by approving a batch. */
     public static final int WAITS = 4;
 
     private ExitStatus() {}

@@ -7,12 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 
-/**
- * A file that a command reads, and can read again.
- *
- * @param name for messages
- * @param path where the bytes are
- */
+/** A command's input, in a file that can be read more than once. {@code name} is what messages call it. */
 record InputFile(String name, Path path) {
 
     /**
@@ -22,7 +17,7 @@ record InputFile(String name, Path path) {
      */
     static InputFile of(String argument) throws IOException {
         if (argument.equals("-")) {
-            // Writing into the file, instead of replacing it, keeps the permissions that the JDK gave it.
+            // Files.copy would replace the file, and so lose the owner-only permissions that createTempFile gave it.
             Path copy = Files.createTempFile("refunds-input-", ".tmp");
             copy.toFile().deleteOnExit();
             try (OutputStream into = Files.newOutputStream(copy)) {
@@ -40,7 +35,6 @@ record InputFile(String name, Path path) {
         return new InputFile("" + file.getFileName(), file);
     }
 
-    /** In bytes. */
     long size() {
         return path.toFile().length();
     }

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  * machine. The module {@code services} writes these files.
  */
 public final class LocalStack {
-    /** A caller's scope and signing secret, or an operator's name and password. */
+    /** A caller's name and signing secret, or an operator's name and password. */
     record Login(String name, String secret) {
-        /** Without the secret. */
+        /** Omits the secret. */
         @Override
         public String toString() {
             return name;
@@ -51,7 +51,10 @@ public final class LocalStack {
         return home().resolve(".cache/stack");
     }
 
-    /** The running stack of this folder, else the newest that {@code ./refunds demo --keep} runs next to it; empty if neither. */
+    /**
+     * Finds a running stack: the one in this folder, or else the newest that {@code ./refunds demo --keep} has left
+     * running. Empty if there is neither.
+     */
     static Optional<LocalStack> running(Path folder) {
         File[] demos = Objects.requireNonNullElse(
                 folder.resolveSibling("demo").toFile().listFiles(File::isDirectory), new File[0]);
@@ -97,7 +100,7 @@ public final class LocalStack {
         return logins("client.").stream().findFirst();
     }
 
-    /** Sorted by name. */
+    /** The stack's operator accounts, sorted by name. */
     List<Login> operators() {
         return logins("operator.");
     }
@@ -130,7 +133,10 @@ public final class LocalStack {
         }
     }
 
-    /** Must match {@code StackState.startOf}: ticks since boot on Linux, elsewhere epoch milliseconds. */
+    /**
+     * The process's start time: clock ticks since boot on Linux, and epoch milliseconds elsewhere. It must be computed
+     * as in {@code StackState}, which writes the value that it is compared with.
+     */
     private static long startTimeOf(ProcessHandle process) {
         try {
             String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));

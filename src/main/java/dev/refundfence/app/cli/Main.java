@@ -58,9 +58,12 @@ public final class Main implements Runnable {
         execute(Main::commandLine, arguments);
     }
 
-    /** As {@link #main}, for a command line with more commands. It is created after logging is configured. */
+    /**
+     * Like {@link #main}, for the developers' command line, which has more commands. The supplier is called only after
+     * logging is configured.
+     */
     public static void execute(Supplier<CommandLine> commandLine, String[] arguments) {
-        // Libraries format numbers and change case in the default locale; the build checks only our own code.
+        // Libraries format numbers and change case in the default locale, which must not depend on the machine.
         Locale.setDefault(Locale.ROOT);
         if (!List.of(arguments).contains("serve")) {
             System.setProperty("logback.configurationFile", "dev/refundfence/app/cli/quiet-logback.xml");
@@ -77,9 +80,9 @@ public final class Main implements Runnable {
     public static CommandLine commandLine() {
         CommandLine line = new CommandLine(new Main());
         line.setExecutionExceptionHandler(Main::handleException);
-        // A reason or a key may begin with @.
+        // Otherwise picocli would read an argument that begins with @, such as a reason, as the name of a file.
         line.setExpandAtFiles(false);
-        // Its --key=value settings look like options.
+        // The --key=value settings of serve look like options, and must be passed on to Spring.
         Objects.requireNonNull(line.getSubcommands().get("serve")).setUnmatchedOptionsArePositionalParams(true);
         return line;
     }

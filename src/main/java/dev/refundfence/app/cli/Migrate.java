@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** Runs as a separate process, so that the serving process never has the password that can alter or drop tables. */
+/**
+ * Migrates the database. It is a command of its own, so that the serving process never has the password that can alter
+ * or drop tables.
+ */
 @Command(
         name = "migrate",
         mixinStandardHelpOptions = true,

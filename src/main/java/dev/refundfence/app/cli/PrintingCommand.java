@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** Base of the commands that print their answer as text, or with {@code --json} as it is. Their subcommands take that option too. */
+/** Base of the commands that print text, or JSON if {@code --json} is given. Subcommands inherit that option. */
 abstract class PrintingCommand implements Callable<Integer> {
 
     @Spec
@@ -17,7 +17,7 @@ abstract class PrintingCommand implements Callable<Integer> {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
     boolean json;
 
-    /** Prints {@code answer} if JSON is wanted, and else runs {@code text}. Returns {@link ExitStatus#DONE}. */
+    /** Prints {@code answer} with {@code --json}, and otherwise runs {@code text}. Returns {@link ExitStatus#DONE}. */
     int print(Object answer, Runnable text) {
         if (json) {
             out().println(answer);

@@ -12,16 +12,19 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Base of {@code pause}, {@code resume} and {@code rate-limit}. Each prints the provider's controls afterwards. */
+/**
+ * Base of {@code pause}, {@code resume} and {@code rate-limit}. Each changes a provider's controls, which are its pause
+ * and its rate limit, and then prints them.
+ */
 abstract class ProviderCommand extends PrintingCommand {
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's configured name, such as ledger.")
     private String provider;
 
-    /** The controls to change; empty to only show them. */
+    /** The fields to send to the operator API; empty to only show the current controls. */
     abstract Map<String, Object> changedControls();
 
-    /** Sends a change that is not empty, and returns the new controls. */
+    /** Sends the change, and returns the provider's new controls. */
     JsonNode update(ApiClient api, String path, Map<String, Object> changedControls) {
         return api.put(path, changedControls);
     }

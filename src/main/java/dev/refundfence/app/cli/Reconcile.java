@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Brings a settlement file to the application and prints its statement. Progress goes to standard error. */
+/** Uploads a provider's settlement file, and prints the statement that compares it with our records. */
 @Command(
         name = "reconcile",
         mixinStandardHelpOptions = true,
@@ -37,7 +37,7 @@ final class Reconcile extends PrintingCommand {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final int POLLS_PER_PROGRESS_LINE = 5;
 
-    // Smaller files need no word of progress.
+    // Progress is printed only for a file that is larger than this.
     private static final long LARGE_FILE_BYTES = 1_000_000;
 
     @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's name in the configuration.")
@@ -55,7 +55,7 @@ final class Reconcile extends PrintingCommand {
             description = "Refuse the file unless it has this many refunds, as the provider's summary shows.")
     private @Nullable Long refunds;
 
-    @Option(names = "--force", description = "Take a file that seems to be cut off or of another account.")
+    @Option(names = "--force", description = "Accept a file that seems to be cut off, or to be of another account.")
     private boolean force;
 
     @Option(
@@ -74,7 +74,8 @@ final class Reconcile extends PrintingCommand {
         boolean isLarge = input.size() > LARGE_FILE_BYTES;
         ApiClient api = ApiClient.forOperator();
         if (isLarge) {
-            // A refusal that comes while a large body is being sent would be lost.
+            // Checks the login and the provider with a small request first. The HTTP client would miss a refusal that
+            // arrives while it is still sending a large body.
             api.get("/providers/" + encode(provider));
             printProgress("checking " + input.size() / 1_000_000 + " MB");
         }
@@ -91,7 +92,7 @@ final class Reconcile extends PrintingCommand {
         return statement.path("open").asLong() == 0 ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 
-    /** Before the file is sent, because exit status 2 promises that nothing was stored. */
+    /** Runs before the upload, because the exit status of a usage error, 2, promises that nothing was stored. */
     private void checkOptions() {
         if (refundIdsToExplain.isEmpty() != (reason == null)) {
             throw new IllegalArgumentException("--explain and --reason go together");
@@ -124,7 +125,7 @@ final class Reconcile extends PrintingCommand {
         return api.requireSuccess(api.download(path + "/statement" + query, null));
     }
 
-    /** Returns the file's path in the API once it has a statement. */
+    /** Waits until the application has stored and compared the file, and returns the file's path in the API. */
     private String awaitStatement(ApiClient api, JsonNode uploaded) throws InterruptedException {
         String path = "/settlements/" + uploaded.path("id").asLong();
         JsonNode current = uploaded;

@@ -8,7 +8,6 @@ import tools.jackson.databind.node.MissingNode;
 /** An HTTP response from the application. */
 record Reply(int status, String body) {
 
-    /** Whether the status is 2xx. */
     boolean isSuccess() {
         return status >= 200 && status < 300;
     }
@@ -22,12 +21,12 @@ record Reply(int status, String body) {
         }
     }
 
-    /** The problem's stable code (RFC 9457); empty if the body has none. */
+    /** The stable error code of a problem response (RFC 9457); empty if the body has none. */
     String code() {
         return json().path("code").asString("");
     }
 
-    /** The problem's detail message; empty if the body has none. */
+    /** The explanation in a problem response; empty if the body has none. */
     String detail() {
         return json().path("detail").asString("");
     }

@@ -8,7 +8,7 @@ import org.springframework.http.client.ClientHttpRequestExecution;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
 
-/** Signs every request of a client, right before it is sent. */
+/** Signs each request of a {@code RestClient}, immediately before it is sent. */
 public record SignedRequests(Signer signer) implements ClientHttpRequestInterceptor {
 
     @Override

@@ -111,7 +111,8 @@ final class Submit implements Callable<Integer> {
     }
 
     private Reply upload(ApiClient api, InputFile input) throws IOException {
-        // A refusal of the login that comes while a large body is being sent would be lost.
+        // Checks the login with a small request first. The HTTP client would miss a refusal that arrives while it is
+        // still sending a large body.
         api.get("/batches?limit=1");
         String path = "/batches?name=" + encode(input.name()) + (scope == null ? "" : "&scope=" + encode(scope));
         Reply reply;
@@ -124,7 +125,9 @@ final class Submit implements Callable<Integer> {
         return requireFinalAnswer(reply);
     }
 
-    /** Throws {@link NoResponseException} if the same request may succeed later. */
+    /**
+     * Returns the reply, or throws {@link NoResponseException} if it is a temporary error that a repeat may get past.
+     */
     private static Reply requireFinalAnswer(Reply reply) {
         if (reply.status() >= 500 || reply.status() == 429 || reply.code().equals("replayed_request")) {
             throw new NoResponseException(
@@ -133,7 +136,10 @@ final class Submit implements Callable<Integer> {
         return reply;
     }
 
-    /** Reads the batch again and again while {@code goesOn}, also through a restart of the service. Returns it as it is then. */
+    /**
+     * Polls the batch while {@code condition} holds, also through a restart of the service, and returns its last state.
+     * {@code done} gives the progress bar's position.
+     */
     private static JsonNode pollWhile(
             ApiClient api, JsonNode first, String task, Predicate<JsonNode> condition, ToLongFunction<JsonNode> done)
             throws InterruptedException {
@@ -164,7 +170,7 @@ final class Submit implements Callable<Integer> {
         return batch;
     }
 
-    /** Whether the batch gets on without a person. */
+    /** Whether the batch still has work that needs no operator's decision. */
     private static boolean progressesUnattended(JsonNode batch) {
         boolean hasOnlyDecisionsLeft = linesWithOutcome(batch, "waiting") == 0 && linesWithOutcome(batch, "needs_person") > 0;
         return (hasState(batch, "running") || hasState(batch, "cancelled"))
@@ -221,7 +227,8 @@ final class Submit implements Callable<Integer> {
         return batch.at("/preview/verdicts/looks_repeated").asLong() > 0;
     }
 
-    // Nobody reads a script's preview, and a second export with new keys would pay every line again.
+    // --yes alone does not confirm lines that look like a repeated run: nobody reads a script's preview, and a second
+    // export of the same refunds with new keys would pay every line again.
     private boolean isConfirmed(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
             return yes && (payRepeats || !looksRepeated(batch));
@@ -269,7 +276,8 @@ final class Submit implements Callable<Integer> {
         if (!batch.hasNonNull("ended_at")) {
             return ExitStatus.WAITS;
         }
-        // A skipped line counts as paid only if the earlier refund under its key is.
+        // The result file is counted, and not the batch's outcomes, because a line that was skipped for its known key
+        // is paid only if the earlier refund under that key has succeeded.
         long unpaid = batch.path("lines").asLong() - countSucceededLines(saved);
         print(unpaid == 0 ? "every line is paid" : unpaid + " lines are not paid; the result says why");
         return unpaid == 0 ? ExitStatus.DONE : ExitStatus.WRONG;
@@ -280,7 +288,7 @@ final class Submit implements Callable<Integer> {
                 ? result
                 : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.csv$", ""))
                         + ".result.csv");
-        // Under another name until it is complete.
+        // The download has a temporary name until it is complete.
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
             Files.write(part, new byte[0]);
@@ -317,7 +325,7 @@ final class Submit implements Callable<Integer> {
         return batch.at("/progress/outcomes/" + outcome).asLong();
     }
 
-    /** Such as {@code 98 paid, 2 refused}. */
+    /** Formats the counts that are not zero, such as {@code 98 paid, 2 refused}. */
     private static String formatCounts(JsonNode byName) {
         return byName.properties().stream()
                 .filter(count -> count.getValue().asLong() > 0)

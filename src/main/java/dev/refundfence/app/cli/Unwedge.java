@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Replaces a stuck workflow run. */
 @Command(
         name = "unwedge",
         mixinStandardHelpOptions = true,

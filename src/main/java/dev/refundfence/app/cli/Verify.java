@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the database directly, so that a restored backup can be checked before the application runs on it. */
+/**
+ * Checks our records for consistency. It reads the database directly, so that a restored backup can be checked before
+ * the application runs on it.
+ */
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,

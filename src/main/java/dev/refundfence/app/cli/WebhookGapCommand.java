@@ -9,7 +9,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Lists the webhook gaps that a failover has left, and lets two operators accept one. */
+/**
+ * Lists the webhook gaps, and lets two operators accept one. A gap is a period whose webhooks from one provider may
+ * have been lost in a database failover.
+ */
 @Command(
         name = "webhook-gap",
         mixinStandardHelpOptions = true,

@@ -8,30 +8,37 @@ public sealed interface Acceptance {
     /** The refund is stored, its amount is reserved, and it will be paid at most once. */
     record Accepted() implements Acceptance {}
 
-    /** The same refund was stored before, perhaps by this very call before a reply was lost. Its status says what became of it. */
+    /**
+     * The same refund was accepted earlier, perhaps by a first try of this call whose reply was lost.
+     * {@link RefundClient#status} shows what became of it.
+     */
     record AlreadyAccepted() implements Acceptance {}
 
     /**
-     * Not accepted yet, for example because the payment is not registered, its provider does not answer, or today's limit is reached. Ask
-     * again later with the same key, and never with a new one.
+     * The refund is not accepted yet, for example because the payment is not registered, its provider does not answer,
+     * or today's limit is reached. Ask again later with the same key, and never with a new one.
      *
-     * @param code a stable word, such as {@code payment_unknown} (docs/reference/errors.md)
-     * @param message names the field and the fix
+     * @param code a stable error code, such as {@code payment_unknown} (docs/reference/errors.md)
+     * @param message says in English what is wrong and how to fix it
      */
     record Deferred(String code, String message) implements Acceptance {}
 
     /**
-     * It cannot be accepted as it is. It has failed only if its status says so; otherwise nothing was stored, so correct it under the same key.
+     * The request cannot be accepted as it is. If {@link RefundClient#status} shows the refund as failed, that is its
+     * outcome. Otherwise nothing was stored, so correct the request and send it under the same key.
      *
-     * @param code a stable word, such as {@code exceeds_refundable} (docs/reference/errors.md)
-     * @param message names the field and the fix
+     * @param code a stable error code, such as {@code exceeds_refundable} (docs/reference/errors.md)
+     * @param message says in English what is wrong and how to fix it
      */
     record Refused(String code, String message) implements Acceptance {}
 
     /** The key already names a refund of another payment or amount, which may be paid. That is a bug in the caller. Nothing was stored. */
     record Conflict(String message) implements Acceptance {}
 
-    /** The result for one of the service's refusal codes. An unknown code defers, because a caller may replace a refund that is refused. */
+    /**
+     * Maps one of the service's error codes to a result. An unknown code gives {@link Deferred}, which is the safe
+     * side: after {@link Refused} a caller might request the money again under a new key.
+     */
     static Acceptance ofRefusal(String code, String message) {
         if (code.equals("operation_key_conflict")) {
             return new Conflict(message);

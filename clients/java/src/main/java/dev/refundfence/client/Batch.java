@@ -6,16 +6,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An uploaded file of refunds at one moment. The words are those of docs/how-to/submit-files.md. Immutable.
+ * A snapshot of a batch, which is an uploaded file of refunds. docs/how-to/submit-files.md explains the states,
+ * verdicts and outcomes. Immutable.
  *
- * @param state {@code checking}, {@code checked}, {@code running}, paused, {@code finished} or {@code cancelled}
- * @param pause why it is paused; null if it is not
- * @param needsApproval whether an approver must start it, in place of its caller
- * @param digest what {@link BatchClient#start} must repeat; null until the batch is checked
- * @param totals what it will pay; empty until it is checked
- * @param verdicts how many lines have each verdict, such as {@code refused} or {@code looks_repeated}; empty until it is checked
+ * @param state {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} or
+ *     {@code cancelled}
+ * @param pause why the batch is paused; null if it is not
+ * @param needsApproval true if an approver must start the batch, false if the caller may
+ * @param digest identifies the preview, and must be passed to {@link BatchClient#start}; null until the batch is
+ *     checked
+ * @param totals what the batch will pay; empty until it is checked
+ * @param verdicts how many lines the check gave each verdict, such as {@code refused} or {@code looks_repeated}; empty
+ *     until the batch is checked
  * @param outcomes how many lines have each outcome, such as {@code paid} or {@code waiting}
- * @param hasEnded whether every line has its outcome
+ * @param hasEnded whether every line has its final outcome
  */
 public record Batch(
         long id,
@@ -28,7 +32,7 @@ public record Batch(
         Map<String, Long> outcomes,
         boolean hasEnded) {
 
-    /** The payable lines of one provider and currency. */
+    /** The number and the sum of the payable lines of one provider and currency. */
     public record Total(String provider, long lines, Money amount) {}
 
     static Batch fromJson(String json) {

@@ -19,9 +19,9 @@ import java.time.Duration;
 import java.util.Collections;
 
 /**
- * Uploads files of refunds, and controls their batches (docs/how-to/submit-files.md). Get one from {@link HttpRefundClient#batches}. Every
- * call is idempotent, is retried like that client's, and throws its {@link NoAnswerException} and {@link CredentialsRefusedException}.
- * Thread-safe.
+ * Uploads files of refunds, and controls their batches (docs/how-to/submit-files.md). Get one from
+ * {@link HttpRefundClient#batches}. Every call is idempotent, is retried as {@link HttpRefundClient} does, and can
+ * throw {@link NoAnswerException} and {@link CredentialsRefusedException}. Thread-safe.
  */
 public final class BatchClient {
     private static final String BATCHES = "/v1/batches";
@@ -55,7 +55,8 @@ public final class BatchClient {
             bytes.transferTo(OutputStream.nullOutputStream());
             sha256 = bytes.getMessageDigest().digest();
         }
-        // A refusal of the credentials that comes while a large body is being sent would be lost.
+        // Checks the credentials with a small request first. The HTTP client would miss a refusal that arrives while it
+        // is still sending a large body.
         http.call("GET", BATCHES + "?limit=1", null, NO_BODY);
         String path = BATCHES + "?name=" + URLEncoder.encode("" + file.getFileName(), StandardCharsets.UTF_8);
         BodyPublisher body = BodyPublishers.ofFile(file);
@@ -78,7 +79,7 @@ public final class BatchClient {
         return command(id, "pause", NO_BODY);
     }
 
-    /** Ends a pause, unless only an operator can. */
+    /** Ends a pause. A pause that only an operator may end is refused. */
     public Answer resume(long id) {
         return command(id, "resume", NO_BODY);
     }
@@ -89,8 +90,9 @@ public final class BatchClient {
     }
 
     /**
-     * Replaces {@code file} with the uploaded lines and their present outcomes, at any time after the check. The file changes only if the
-     * download is complete and this returns {@link Done}, whose batch was read just before the lines.
+     * Downloads the batch's lines with their current outcomes to {@code file}, at any time after the check. The file is
+     * replaced only if the download is complete. The result is then {@link Done}, with the batch as it was just before
+     * the download.
      *
      * @throws IOException if the file's folder cannot be written
      */

@@ -5,7 +5,7 @@ public final class CredentialsRefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** {@code scope}: the caller's name. {@code why}: the service's words. */
+    /** {@code scope} is the caller's name, and {@code why} is the error that the service has returned. */
     public CredentialsRefusedException(String scope, String why) {
         super("the refund service refuses the signature of caller " + scope + " (" + why
                 + "). Its secret must be one of refunds.clients." + scope + ".secrets there");

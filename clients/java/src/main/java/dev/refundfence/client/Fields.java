@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a JSON object, and the checks of what callers pass. Every fault is an {@link IllegalArgumentException}. */
+/**
+ * Typed access to the fields of a JSON object, and validation of ids and amounts. A missing or malformed value throws
+ * {@link IllegalArgumentException}.
+ */
 record Fields(Map<String, Object> values) {
 
     static Fields parse(String json) {
@@ -18,7 +21,7 @@ record Fields(Map<String, Object> values) {
             Map<String, Object> values = JSON.std.mapFrom(json);
             return new Fields(values == null ? Map.of() : values);
         } catch (IOException e) {
-            // Without the cause, which quotes the text.
+            // The cause is left out, because its message quotes the JSON, which may hold personal data.
             throw new IllegalArgumentException(
                     "it is no JSON object (" + e.getClass().getSimpleName() + ")");
         }
@@ -33,7 +36,7 @@ record Fields(Map<String, Object> values) {
         if (values.get(name) instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException(name + " is no text");
+        throw new IllegalArgumentException(name + " is missing or not a string");
     }
 
     long integer(String name) {
@@ -41,7 +44,7 @@ record Fields(Map<String, Object> values) {
         if (value instanceof Integer || value instanceof Long) {
             return ((Number) value).longValue();
         }
-        throw new IllegalArgumentException(name + " is no whole number");
+        throw new IllegalArgumentException(name + " is missing or not an integer");
     }
 
     boolean isTrue(String name) {
@@ -56,7 +59,7 @@ record Fields(Map<String, Object> values) {
         return labels;
     }
 
-    /** A nested object; without fields if it is missing. */
+    /** A nested object; an empty one if the field is missing. */
     Fields object(String name) {
         return of(values.get(name));
     }
@@ -67,7 +70,7 @@ record Fields(Map<String, Object> values) {
                 : List.of();
     }
 
-    /** All fields, which must be whole numbers. */
+    /** This object as a map. Every value must be an integer. */
     Map<String, Long> integerMap() {
         return values.keySet().stream().collect(Collectors.toUnmodifiableMap(name -> name, this::integer));
     }

@@ -42,7 +42,7 @@ public final class HttpRefundClient implements RefundClient {
     private final Signer signer;
     private final Duration timeout;
 
-    /** With a time-out of 30 seconds. */
+    /** Creates a client with a time-out of 30 seconds for each call, retries included. */
     public HttpRefundClient(URI address, String scope, String secret) {
         this(address, scope, secret, DEFAULT_TIMEOUT, HttpClient.newHttpClient());
     }
@@ -167,7 +167,10 @@ public final class HttpRefundClient implements RefundClient {
                 timeout);
     }
 
-    /** {@code request} is asked once for each attempt, because a signature is valid only once. */
+    /**
+     * Sends a request, and retries it until the time-out. Each try takes a new request from the supplier, because the
+     * service accepts a signature only once.
+     */
     Reply call(Supplier<HttpRequest> request, HttpResponse.BodyHandler<String> bodyHandler, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
         try {
@@ -199,7 +202,7 @@ public final class HttpRefundClient implements RefundClient {
         }
     }
 
-    /** {@code sha256}: of the body; null if that is empty. */
+    /** Builds a signed request. {@code sha256} is the body's hash, or null if there is no body. */
     HttpRequest signedRequest(
             String method,
             String path,
@@ -224,7 +227,8 @@ public final class HttpRefundClient implements RefundClient {
         return request.build();
     }
 
-    // A request's own time-out would not cover a body that stalls.
+    // Waits on a future, because HttpRequest.timeout ends with the response's headers and would not cover a body that
+    // stalls.
     private Reply exchange(HttpRequest request, HttpResponse.BodyHandler<String> bodyHandler, long nanos)
             throws ExecutionException, TimeoutException, InterruptedException {
         CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, bodyHandler);
@@ -240,7 +244,7 @@ public final class HttpRefundClient implements RefundClient {
         }
     }
 
-    /** Omits null fields. */
+    /** Serializes a request's body, without the fields that are null. */
     static byte[] json(Map<String, @Nullable Object> body) {
         try {
             return JSON.std.asBytes(body);
@@ -249,22 +253,25 @@ public final class HttpRefundClient implements RefundClient {
         }
     }
 
-    /** A response, which may be a proxy's. Only a body of the service counts as an answer. */
+    /**
+     * An HTTP response. It may come from a proxy, so a status alone proves nothing: only a JSON body with the service's
+     * fields counts as an answer.
+     */
     record Reply(int status, String body, long retryAfterSeconds) {
 
         boolean isSuccessFor(String field, String name) {
             return (status == 200 || status == 201) && field(field).equals(name);
         }
 
-        // The JDK may itself send a request again, whose nonce the service has then seen.
-        // A provider's outage is passed on at once, so that it does not hold up the caller's work at other providers.
+        // replayed_request is retried, because the JDK's client may itself have sent the signed request twice.
+        // provider_unavailable is not retried, so that one provider's outage does not block the caller's threads.
         boolean isRetryable() {
             return (status >= 500 && !code().equals("provider_unavailable"))
                     || status == 429
                     || code().equals("replayed_request");
         }
 
-        /** Empty unless it is one of the service's refusals. */
+        /** The service's error code; empty if this is no error response of the service. */
         String code() {
             return status >= 400 ? field("code") : "";
         }

@@ -35,7 +35,7 @@ public record NewPayment(
         earlierRefunds = List.copyOf(earlierRefunds);
     }
 
-    /** Of the provider's configured account, and without earlier refunds. */
+    /** Creates a payment of the provider's configured account, without earlier refunds. */
     public NewPayment(String paymentId, String provider, String providerPaymentId, @Nullable Money captured) {
         this(paymentId, provider, null, providerPaymentId, captured, List.of());
     }

@@ -6,16 +6,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund that a caller has decided. A repeat must have the same payment and amount. Reason, metadata and
- * {@code bulk} are not compared, and those of the first request are kept.
+ * A refund request. A repeat under the same key must have the same payment and amount. Reason, metadata and
+ * {@code bulk} are not compared, and those of the first request are kept. Immutable.
  *
- * @param key names the decision, for example {@code return-7731}; see {@link OperationKey} for its form
+ * @param key the operation key, which names one decision to refund, such as {@code return-7731}; see
+ *     {@link OperationKey} for its form
  * @param paymentId the caller's own id of the payment, as it was registered
  * @param amount more than zero, in the payment's currency
  * @param reason the caller's free text, of at most {@value #MAX_REASON} characters; null if none
  * @param metadata the caller's labels; may be empty
  * @param bulk see {@link #asBulk}
- * @param payment the payment with this {@code paymentId}, which is then registered first; null if it is registered already
+ * @param payment the payment with this {@code paymentId}, which is then registered first; null if it is registered
+ *     already
  */
 public record NewRefund(
         String key,
@@ -29,7 +31,9 @@ public record NewRefund(
     /** The maximum length of a reason, in characters. */
     public static final int MAX_REASON = 500;
 
-    /** Throws {@link IllegalArgumentException}, with the field and the fix, for what no payment could accept. */
+    /**
+     * Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed key, id, amount or reason.
+     */
     public NewRefund {
         Fields.requireValidId("key", key);
         Fields.requireValidId("paymentId", paymentId);
@@ -44,18 +48,18 @@ public record NewRefund(
         metadata = Map.copyOf(metadata);
     }
 
-    /** A single refund, which is not bulk. */
+    /** Creates a request for a registered payment, which is not marked as bulk. */
     public NewRefund(
             String key, String paymentId, Money amount, @Nullable String reason, Map<String, String> metadata) {
         this(key, paymentId, amount, reason, metadata, false, null);
     }
 
-    /** A single refund without reason and metadata. */
+    /** Creates a request for a registered payment, without reason and metadata. */
     public NewRefund(String key, String paymentId, Money amount) {
         this(key, paymentId, amount, null, Map.of());
     }
 
-    /** A single refund that carries its payment, so that no registration is needed before it. */
+    /** Creates a request that carries its payment, so that no registration is needed before it. */
     public NewRefund(String key, NewPayment payment, Money amount) {
         this(key, payment.paymentId(), amount, null, Map.of(), false, payment);
     }
@@ -73,7 +77,7 @@ public record NewRefund(
         return new NewRefund(key, paymentId, amount, reason, metadata, true, payment);
     }
 
-    /** Whether {@code other} orders the same money, so that it is a repeat if it has the same key. */
+    /** Whether {@code other} has the same payment and amount, so that under the same key it is a repeat. */
     public boolean hasTermsOf(NewRefund other) {
         return paymentId.equals(other.paymentId)
                 && amount.equals(other.amount)

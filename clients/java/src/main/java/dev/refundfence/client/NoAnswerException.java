@@ -9,13 +9,13 @@ public final class NoAnswerException extends RuntimeException {
 
     private final String what;
 
-    /** {@code what} says what happened instead of an answer. */
+    /** {@code what} says what happened instead of an answer, such as "HTTP 502". */
     public NoAnswerException(String what, @Nullable Throwable cause) {
         super(what + "; the call may have taken effect, so repeat it with the same key", cause);
         this.what = what;
     }
 
-    /** What happened, without the advice. */
+    /** The message without its advice to repeat the call. */
     public String what() {
         return what;
     }

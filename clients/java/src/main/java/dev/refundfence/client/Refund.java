@@ -6,15 +6,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund at one moment. Immutable.
+ * A snapshot of a refund. Immutable.
  *
- * @param order what was requested, with the reason, metadata and {@code bulk} of the first request. It carries no payment. If
- *     the request did, the payment id is the one under which the service knows that payment, which may differ
- * @param moved what the customer got, if it has succeeded; else null. It differs from the order if the provider paid another amount
- *     and operators booked that
+ * @param order what was requested, with the reason, metadata and {@code bulk} of the first request. Its {@code payment}
+ *     is always null. Its {@code paymentId} is the id under which the service has stored the payment, which may differ
+ *     from the id of a payment that the request carried
+ * @param moved what the customer got if the refund has succeeded, and otherwise null. It differs from the requested
+ *     amount if the provider paid another amount and operators accepted that
  * @param providerRefundId the provider's id of the refund; null while none is known
- * @param failureCode why it has failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code
- * @param waitsFor for people: why it is still open; null if there is nothing to say
+ * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is
+ *     no code
+ * @param waitsFor why the refund is still open, for display only; null if it is closed or no reason is known
  */
 public record Refund(
         NewRefund order,
@@ -26,7 +28,7 @@ public record Refund(
 
     /** Where a refund stands. A closed state can still be followed by another closed one (docs/how-to/events.md). */
     public enum State {
-        /** It waits for its next send or look-up. */
+        /** The refund waits for its next call to the provider. */
         READY,
         /** A worker is calling the provider. */
         RUNNING,
@@ -45,7 +47,7 @@ public record Refund(
         /** A state that is newer than this client. It counts as open. */
         UNKNOWN;
 
-        /** The state that the service calls {@code word}; {@link #UNKNOWN} for any other word. */
+        /** Parses the API's name of a state, such as {@code manual_review}; {@link #UNKNOWN} for any other name. */
         public static State of(String word) {
             return Arrays.stream(values())
                     .filter(state -> state.name().equalsIgnoreCase(word))
@@ -77,7 +79,8 @@ public record Refund(
         String currency = fields.text("currency");
         String failureCode = fields.optionalText("failure_code");
         State state = State.of(fields.text("state"));
-        // The service calls these failed or returned, which a caller could take for a debt that is still owed.
+        // The API reports a refund that was paid by a bank transfer as failed or returned. A caller that saw only that
+        // state might pay the customer again.
         if ((state == State.FAILED || state == State.RETURNED) && "paid_another_way".equals(failureCode)) {
             state = State.PAID_ANOTHER_WAY;
         }

@@ -59,8 +59,8 @@ public interface RefundClient {
     }
 
     /**
-     * For implementations: returns when {@link #await} should read the refund again. By default that is after a quarter of the time
-     * that it has {@code waited}, but after at least 50 ms and at most {@code atMost}.
+     * A hook for implementations: blocks until {@link #await} should read the refund again. By default it sleeps for a
+     * quarter of the time {@code waited} so far, but at least 50 ms and no longer than {@code atMost}.
      */
     default void awaitChange(String key, Duration waited, Duration atMost) throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(Math.min(Math.max(50, waited.toMillis() / 4), atMost.toMillis()));

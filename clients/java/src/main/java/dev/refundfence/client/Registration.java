@@ -10,18 +10,20 @@ public sealed interface Registration {
     record Same() implements Registration {}
 
     /**
-     * Nothing was stored. After {@code payment_conflict} the id may name another payment, and after {@code history_invalid} its earlier
-     * refunds are unknown to the service, so request no refund under it.
+     * Nothing was stored. Request no refund of this payment until the registration is corrected: after
+     * {@code payment_conflict} the id may name another payment, and after {@code history_invalid} the service does not
+     * know the payment's earlier refunds.
      *
-     * @param code a stable word, such as {@code provider_unknown} (docs/reference/errors.md)
-     * @param message names the field and the fix
+     * @param code a stable error code, such as {@code provider_unknown} (docs/reference/errors.md)
+     * @param message says in English what is wrong and how to fix it
      */
     record Refused(String code, String message) implements Registration {}
 
     /**
-     * The result for one of the service's refusal codes.
+     * Maps one of the service's error codes to a result.
      *
-     * @throws NoAnswerException for {@code provider_unavailable}, because nothing is wrong with the payment and a repeat may succeed
+     * @throws NoAnswerException for {@code provider_unavailable}, because nothing is wrong with the payment and a
+     *     repeat may succeed
      */
     static Registration ofRefusal(String code, String message) {
         if (code.equals("provider_unavailable")) {

@@ -39,7 +39,9 @@ public final class TraceParent {
         }
     }
 
-    /** A class of its own, which is loaded only if the optional dependency is present. */
+    /**
+     * Holds every use of OpenTelemetry's classes, so that they are loaded only if that optional dependency is present.
+     */
     private static final class OpenTelemetry implements TextMapGetter<String> {
 
         static @Nullable String current() {

@@ -1,4 +1,4 @@
-/** The interface through which an order service requests refunds, its values, and its implementation over HTTP. */
+/** The Java client: {@link RefundClient}, through which a caller requests refunds, and its implementation over HTTP. */
 @NullMarked
 package dev.refundfence.client;
 

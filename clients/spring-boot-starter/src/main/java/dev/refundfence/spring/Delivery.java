@@ -19,7 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/** Takes one claimed row a step further: delivers its order, reads its refund, and tells the listeners. No lock is held during a call. Thread-safe. */
+/**
+ * Works on one claimed row of the outbox: sends its registration or refund request to Refund Fence, reads the refund's
+ * state, and passes a new outcome to the listeners. No database lock is held during a call. Thread-safe.
+ */
 final class Delivery {
 
     private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
@@ -31,7 +34,7 @@ final class Delivery {
     private final Duration watchFor;
     private volatile @Nullable String credentialsError;
 
-    /** {@code shops}: the transactions in which listeners run. {@code watchFor}: up to which age a closed refund is read again. */
+    /** {@code watchFor} is the age up to which a closed refund is still polled for a change of its outcome. */
     Delivery(
             Outbox outbox,
             RefundClient client,
@@ -45,13 +48,16 @@ final class Delivery {
         this.watchFor = watchFor;
     }
 
-    /** Why the service refused our signature when it was last checked; null if it did not. */
+    /** The error message if Refund Fence refused our signature in the latest call; otherwise null. */
     @Nullable
     String credentialsError() {
         return credentialsError;
     }
 
-    /** Asks for a refund that need not exist, so that a wrong secret shows before the first order. Returns whether the secret is right. */
+    /**
+     * Reads the status of a made-up key, so that a wrong secret shows at start-up and not at the first refund. Returns
+     * whether the signature was accepted.
+     */
     boolean checkCredentials() {
         try {
             var unused = status("refund-fence-credentials-check");
@@ -82,7 +88,8 @@ final class Delivery {
             handleNoAnswer(claim, noAnswer.what());
         } catch (RuntimeException | Error e) {
             LOG.error("{} failed, and is tried again", claim.label(), e);
-            // Only the type, because a listener's message may hold personal data.
+            // Only the exception's type is stored, because the message of a listener's exception may hold personal
+            // data.
             outbox.retry(claim, e.getClass().getName() + "; see the log", false, retryDelay(claim));
         }
     }
@@ -104,18 +111,20 @@ final class Delivery {
         } else if (!claim.delivered()) {
             request(claim, order);
         } else if (claim.lastNotifiedOutcome() == null) {
-            // A failover has lost it, and perhaps its cancel, of which the outbox knows nothing.
+            // Refund Fence has lost the refund in a database failover. It may have been cancelled before that, which
+            // the outbox would not know, so a person decides whether to request it again.
             retry(
                     claim,
                     "the refund service no longer knows it; unless it was cancelled, set its column delivered to false");
         } else {
-            // It is not requested again, because the shop has acted on that outcome and may have replaced the refund.
+            // The refund is lost too, but the listeners have had its outcome. It is not requested again, because after
+            // a FAILED they may have paid the customer under a new key.
             retry(claim, "the refund service no longer knows it, although it had reported " + claim.lastNotifiedOutcome());
         }
     }
 
-    // Listeners hear only what a status shows. Through Temporal no other result is signed, and a false "failed" pays
-    // twice.
+    // The listeners get only what status() returns, never the result of request(). Through Temporal only the status is
+    // signed, and a forged "failed" could make the application pay the customer again.
     private void request(Claim claim, NewRefund order) {
         Acceptance answer = client.request(order);
         Optional<Refund> stored = status(order.key());
@@ -128,7 +137,8 @@ final class Delivery {
         } else if (answer instanceof Acceptance.Deferred deferred
                 && order.payment() != null
                 && Set.of("payment_unknown", "provider_unknown").contains(deferred.code())) {
-            // The carried payment may be wrong, so the shop must be able to correct it. It is still tried again.
+            // The payment in the request may be wrong. Marking the row as refused lets the application replace it under
+            // the same key. Until then the row is still retried.
             retryAsRefused(claim, deferred.code() + ": " + deferred.message());
         } else if (answer instanceof Acceptance.Deferred deferred) {
             if (deferred.code().equals("payment_unknown")) {
@@ -141,8 +151,9 @@ final class Delivery {
     }
 
     /**
-     * Whether the refund under the order's key is that order. A carried payment may be stored under another id, such as ch_1 under pi_1.
-     * Only the service's answer then tells that refund from one of another payment.
+     * Whether the refund that is stored under the request's key is this request. Equal payment ids and amounts are
+     * enough. But a payment that the request carries may be stored under another id, such as ch_1 under pi_1. Then the
+     * amounts must be equal, and Refund Fence's answer must say that it has stored this request.
      */
     private static boolean isSameRefund(NewRefund order, Acceptance answer, Refund stored) {
         boolean isStored = answer instanceof Acceptance.Accepted
@@ -176,7 +187,7 @@ final class Delivery {
         });
     }
 
-    /** What the listeners must hear again if it changes; null while the refund is open. */
+    /** The refund's outcome as text, such as "SUCCEEDED 30.00 EUR"; null while the refund is open. */
     private static @Nullable String outcome(Refund refund) {
         if (!refund.state().isClosed()) {
             return null;
@@ -194,7 +205,10 @@ final class Delivery {
                 : clamp(Duration.ofSeconds(30), claim.age(), Duration.ofDays(1));
     }
 
-    /** A refund that has an outcome does not wait for anything, so it must not look like money that is still owed. */
+    /**
+     * Retries after a call without an answer. A refund that already has an outcome gets no problem in its row, because
+     * the health check would then count it as a refund that still waits.
+     */
     private void handleNoAnswer(Claim claim, String problem) {
         if (claim.lastNotifiedOutcome() == null) {
             retry(claim, problem);

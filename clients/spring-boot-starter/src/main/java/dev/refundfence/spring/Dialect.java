@@ -2,8 +2,9 @@ package dev.refundfence.spring;
 
 /** The SQL that differs between the databases that can hold the outbox. */
 enum Dialect {
-    // A host name alone can repeat, such as mysql-0 in two Kubernetes namespaces. MariaDB has no server_uuid and
-    // skips the versioned comment, so the end of a UUID, the server's hardware address, is added too.
+    // The server is identified by more than its host name, which can repeat, such as mysql-0 in two Kubernetes
+    // namespaces. MySQL adds its server_uuid. MariaDB has none and skips that versioned comment, so the last 12 digits
+    // of UUID(), which are the server's hardware address, are added too.
     MYSQL(
             "outbox-mysql.sql",
             "ON DUPLICATE KEY UPDATE name = name",
@@ -13,7 +14,7 @@ enum Dialect {
             SELECT concat(current_database(), '.',
                     (SELECT relnamespace::regnamespace FROM pg_class WHERE oid = to_regclass('refund_outbox'))),
                 extract(epoch FROM pg_postmaster_start_time())"""),
-    /** For a shop's tests. Of two concurrent inserts of one key, the second throws. */
+    /** For an application's tests only. Of two concurrent inserts of one key, the second throws. */
     H2(
             "outbox-postgresql.sql",
             "",
@@ -22,7 +23,7 @@ enum Dialect {
     /** The resource that creates the table. */
     final String createTableScript;
 
-    /** Ends an {@code INSERT}, so that a duplicate key does not fail it. PostgreSQL would abort the caller's transaction. */
+    /** The clause that makes an INSERT ignore a duplicate key. In PostgreSQL that error would abort the transaction. */
     final String ignoreDuplicate;
 
     /** Selects the schema and the server of a {@link TableLocation}. */
@@ -34,7 +35,7 @@ enum Dialect {
         this.locationQuery = locationQuery;
     }
 
-    /** {@code product}: the name that the JDBC driver reports. */
+    /** {@code product} is the database's name as the JDBC driver reports it. */
     static Dialect of(String product) {
         return switch (product) {
             case "MySQL", "MariaDB" -> MYSQL;

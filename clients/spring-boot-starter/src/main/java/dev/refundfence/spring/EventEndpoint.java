@@ -14,7 +14,10 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Receives the service's events. An event only causes a read of its refund, so repeats and their order do not matter. Thread-safe. */
+/**
+ * Receives Refund Fence's event webhooks. An event only makes the relay read its refund again, so repeated or reordered
+ * events do no harm. Thread-safe.
+ */
 final class EventEndpoint {
 
     static final String PATH = "/refund-fence/events";

@@ -39,25 +39,26 @@ final class OpenTransactions implements TransactionExecutionListener {
     }
 
     void observe(ConfigurableTransactionManager manager) {
-        // A copy, because the manager's own collection may be immutable or in use.
+        // Adds to a copy, because the manager's own collection may be immutable, or iterated by another thread.
         Set<TransactionExecutionListener> listeners = new LinkedHashSet<>(manager.getTransactionExecutionListeners());
         listeners.add(this);
         manager.setTransactionExecutionListeners(listeners);
     }
 
-    /** Whether a write on this thread's connection is committed or rolled back with a transaction that may write. */
+    /** Whether this thread's connection is in a read-write transaction that has not yet committed or rolled back. */
     boolean isOpenOnThisThread() {
         ConnectionHolder connection = boundConnection();
         return connection != null && (open.contains(connection) || isOpenUnobserved(connection));
     }
 
     /**
-     * For a manager that is no bean, such as {@code new DataSourceTransactionManager(dataSource)} in a service. Its transaction is known to
-     * be open only while no manager is committing or rolling back on this thread.
+     * Covers a transaction manager that is not a bean and so is not observed, such as a {@code new
+     * DataSourceTransactionManager(dataSource)} in a service. Its transaction counts as open only if no transaction
+     * manager is on the call stack, because this might otherwise be an {@code afterCommit} callback.
      */
     private boolean isOpenUnobserved(ConnectionHolder connection) {
-        // JdbcTemplate also binds a connection, which nobody commits, and marks it as synchronized. JPA's manager does
-        // not set that mark.
+        // In a transaction of another database, JdbcTemplate binds a connection too, which nobody commits. Such a
+        // connection is marked as synchronized, but has no transaction. JPA's manager never sets that mark.
         boolean boundByManager = !connection.isSynchronizedWithTransaction()
                 || Boolean.TRUE.equals(joinIfAny.execute(TransactionExecution::hasTransaction));
         String manager = AbstractPlatformTransactionManager.class.getName();
@@ -81,7 +82,8 @@ final class OpenTransactions implements TransactionExecutionListener {
     public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
         ConnectionHolder earlier = boundBeforeBegin.remove(transaction);
         ConnectionHolder connection = boundConnection();
-        // A savepoint, or a transaction of another database, binds no new connection.
+        // Only a transaction that has bound a new connection is ours. A savepoint, or a transaction of another
+        // database, binds none.
         if (failure == null
                 && connection != null
                 && !connection.equals(earlier)
@@ -98,7 +100,11 @@ final class OpenTransactions implements TransactionExecutionListener {
                 : null;
     }
 
-    /** Runs before all of the shop's callbacks. A listener's own {@code afterCommit} would run after them. */
+    /**
+     * Marks a connection's transaction as ended, before any of the application's callbacks runs.
+     * {@link TransactionExecutionListener#afterCommit} would be too late, because Spring calls it after those
+     * callbacks.
+     */
     private final class RemoveWhenTransactionEnds implements TransactionSynchronization, PriorityOrdered {
         private final ConnectionHolder connection;
 

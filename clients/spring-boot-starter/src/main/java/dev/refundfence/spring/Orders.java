@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Converts orders to and from the column {@code body}. Equal orders give equal text. */
+/**
+ * Converts payments and refund requests to and from the JSON in the outbox's column {@code body}. Equal values give
+ * equal text, which is how the outbox recognises a repeat.
+ */
 final class Orders {
 
     private Orders() {}
@@ -111,11 +114,11 @@ final class Orders {
         try {
             return JSON.std.asString(body);
         } catch (IOException e) {
-            throw new IllegalArgumentException("the order cannot be written as JSON", e);
+            throw new IllegalArgumentException("the request cannot be written as JSON", e);
         }
     }
 
-    /** Throws without the parser's message, which quotes the text. */
+    /** Parses a JSON object. The exception omits the parser's message, which would quote personal data. */
     static Map<String, Object> read(String json) {
         try {
             return JSON.std.mapFrom(json);

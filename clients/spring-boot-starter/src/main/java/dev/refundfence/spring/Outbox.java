@@ -19,7 +19,10 @@ import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The table {@code refund_outbox} in the shop's database. Times are by the shop's clock, and decide only when work is done. Thread-safe. */
+/**
+ * All SQL on the table {@code refund_outbox} in the application's database. Times come from the application's clock,
+ * and decide only when work is done. Thread-safe.
+ */
 final class Outbox {
 
     static final String PAYMENT = "payment";
@@ -28,8 +31,9 @@ final class Outbox {
     private static final int MAX_PROBLEM_LENGTH = 500;
     private static final String WHERE_CLAIM_IS_CURRENT = " WHERE kind = ? AND name = ? AND attempt = ?";
 
-    // A refund waits for its payment's registrations, because one may raise the amount or declare this very refund.
-    // It waits for a refused one too, because the id may then name another payment.
+    // A refund is not sent while its payment has an undelivered registration. That registration may raise the captured
+    // amount, or declare that an older system has already paid this very refund. A refused registration blocks the
+    // refund too, because the payment's id may then name another payment.
     private static final String NEXT_DUE = """
             SELECT kind, name, payment_id, body, traceparent, delivered, last_notified_outcome, attempt, waiting_since, created_at FROM refund_outbox o
             WHERE due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
@@ -45,11 +49,12 @@ final class Outbox {
     private volatile @Nullable TableLocation relayTable;
 
     /**
-     * A claimed row.
+     * A row that a relay thread has claimed, and may work on until the lease ends.
      *
+     * @param name a refund's key, or a hash of a payment's body
      * @param traceParent the trace in which the row was added; null if there was none
-     * @param attempt the fencing token
-     * @param waited how long it has been undelivered or has had a problem; zero if neither
+     * @param attempt the fencing token: an update applies only while the row still has this value
+     * @param waited how long the row has been undelivered or has had a problem; zero if neither
      */
     record Claim(
             String kind,
@@ -69,10 +74,10 @@ final class Outbox {
         }
     }
 
-    /** One version of a payment. {@code refused}: whether the service has refused it. */
+    /** One registration of a payment. {@code refused} is true if Refund Fence has refused it. */
     record PaymentRow(String name, String body, boolean refused) {}
 
-    /** The rows that are undelivered or have a problem. {@code problems}: those of the oldest few, each with its row's name. */
+    /** Counts the rows that are undelivered or have a problem. {@code problems} describes the oldest five problems. */
     record Backlog(long rows, Duration longestWait, List<String> problems) {}
 
     Outbox(DataSource database, OpenTransactions transactions, Clock clock) {
@@ -81,14 +86,14 @@ final class Outbox {
         this.clock = clock;
         jdbc = new JdbcTemplate(database);
         ownTransactions = new TransactionTemplate(new DataSourceTransactionManager(database));
-        // At MySQL's default level a claim would lock the gap into which the shop inserts.
+        // Under REPEATABLE READ, MySQL's default, a claim would take gap locks that block the application's inserts.
         ownTransactions.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
         String product =
                 jdbc.execute((ConnectionCallback<String>) c -> c.getMetaData().getDatabaseProductName());
         dialect = Dialect.of(String.valueOf(product));
     }
 
-    /** Creates the table if it is missing and that is allowed, and otherwise says where its definition is. */
+    /** Checks that the table exists. A missing table is created if {@code mayCreate}, and otherwise fails the start. */
     void requireTable(boolean mayCreate) {
         var script = new ClassPathResource(dialect.createTableScript, Outbox.class);
         try {
@@ -102,7 +107,8 @@ final class Outbox {
             }
             ownTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
         }
-        // On a new thread, as the relay's are. This one may still have a tenant from the shop's migrations.
+        // Runs on a new thread, which like the relay's threads has no tenant. With a DataSource that routes by tenant,
+        // the current thread may still have one from the application's migrations.
         CompletableFuture.runAsync(this::locateRelayTable, task -> new Thread(task).start())
                 .join();
     }
@@ -134,11 +140,15 @@ final class Outbox {
         }
     }
 
-    /** Adds the row in the caller's transaction, or corrects one that was refused or waits for a refused payment. Returns the body that is stored. */
+    /**
+     * Inserts the row in the application's transaction. An existing row with that name is replaced only if it was
+     * refused, or if it is undelivered and its payment's registration was refused. Returns the body that is now stored.
+     */
     String add(String kind, String name, String paymentId, String body) {
         requireTransaction();
         String read = "SELECT body FROM refund_outbox WHERE kind = ? AND name = ?";
-        // A repeat takes no lock: a listener may hold this row while it waits for one that the caller holds.
+        // A repeat must take no lock, or it could deadlock: a listener's transaction may hold this row while it waits
+        // for a row that the current transaction holds.
         List<String> stored = jdbc.queryForList(read, String.class, kind, name);
         if (stored.contains(body)) {
             return body;
@@ -163,7 +173,7 @@ final class Outbox {
                         kind,
                         name)
                 .isEmpty();
-        // The key stays the same, so at most one of the two orders is ever paid.
+        // Replacing the body is safe: the key stays the same, so at most one of the two requests is ever paid.
         jdbc.update(
                 "UPDATE refund_outbox SET payment_id = ?, body = ?, refused = FALSE, attempt = attempt + 1, due_at = ?"
                         + " WHERE kind = ? AND name = ? AND (refused OR (? AND NOT delivered))",
@@ -173,11 +183,11 @@ final class Outbox {
                 kind,
                 name,
                 waitsForRefusedPayment);
-        // Locked, so that it shows a row that is newer than the transaction's snapshot.
+        // FOR UPDATE reads the latest committed row, even one that is newer than this transaction's snapshot.
         return Objects.requireNonNull(jdbc.queryForObject(read + " FOR UPDATE", String.class, kind, name));
     }
 
-    /** That payment's rows, as the caller's transaction sees them. Takes no lock. */
+    /** The payment's registrations, as the application's transaction sees them. Takes no lock. */
     List<PaymentRow> paymentRows(String paymentId) {
         return jdbc.query(
                 "SELECT name, body, refused FROM refund_outbox WHERE kind = 'payment' AND payment_id = ?",
@@ -185,7 +195,7 @@ final class Outbox {
                 paymentId);
     }
 
-    /** In the caller's transaction. A row that the service has taken meanwhile stays. */
+    /** Runs in the application's transaction. A row that Refund Fence has accepted since it was read is kept. */
     void deleteIfRefused(PaymentRow row) {
         jdbc.update("DELETE FROM refund_outbox WHERE kind = 'payment' AND name = ? AND refused", row.name());
     }
@@ -222,9 +232,10 @@ final class Outbox {
     }
 
     /**
-     * Records in the current transaction that the service has the order, and what the listeners have heard.
+     * Records in the current transaction that Refund Fence has stored the row's request, and which outcome the
+     * listeners got last.
      *
-     * @param dueIn null if nothing is left to do
+     * @param dueIn when to read the refund again; null if nothing is left to do
      * @return false if the claim was superseded, so that nothing was written
      */
     boolean markDelivered(Claim claim, @Nullable String lastNotifiedOutcome, @Nullable Duration dueIn) {
@@ -241,7 +252,10 @@ final class Outbox {
                         claim.attempt());
     }
 
-    /** Records why the attempt failed, unless the claim was superseded. {@code refused}: whether the order itself is wrong. */
+    /**
+     * Records why the attempt failed and when to try again, unless the claim was superseded. {@code refused} means that
+     * the request itself is wrong, so that {@link #add} may replace it.
+     */
     void retry(Claim claim, String problem, boolean refused, Duration dueIn) {
         long now = clock.millis();
         inOwnTransaction(() -> jdbc.update(
@@ -256,7 +270,7 @@ final class Outbox {
                 claim.attempt()));
     }
 
-    /** Has that payment registered again, if it is in the outbox. */
+    /** Marks the payment's registrations as undelivered, so that the relay sends them again. */
     void registerAgain(String paymentId) {
         long now = clock.millis();
         inOwnTransaction(() -> jdbc.update(
@@ -266,7 +280,7 @@ final class Outbox {
                 paymentId));
     }
 
-    /** Makes that refund due, and supersedes a claim that may have read it before its change. */
+    /** Makes the refund due now. A current claim is superseded, because it may have read the refund's old state. */
     void makeDue(String key) {
         inOwnTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?",
@@ -280,10 +294,11 @@ final class Outbox {
     }
 
     /**
-     * Deletes the payments and succeeded refunds that have been finished for {@code retention}. The service still knows their keys.
+     * Deletes the rows of payments and succeeded refunds that have been finished for {@code retention}. Refund Fence
+     * still knows their keys.
      *
-     * <p>Other refunds stay. Example: 30.00 has failed, and the shop's listener has paid it under a new key. Without the row, a replay of
-     * the old request would call that listener again, and 60.00 would be paid.
+     * <p>The rows of other refunds stay. Example: a refund of 30.00 has failed, and a listener has paid it under a new
+     * key. Without the row, a replay of the old request would call that listener again, and 60.00 would be paid.
      */
     void prune(Duration retention) {
         inOwnTransaction(() -> jdbc.update(
@@ -305,7 +320,7 @@ final class Outbox {
                         problems)));
     }
 
-    /** Runs {@code work} in a transaction of the outbox's own. */
+    /** Runs {@code work} in a READ COMMITTED transaction of the outbox's own transaction manager. */
     <T> T inOwnTransaction(Supplier<T> work) {
         return Objects.requireNonNull(ownTransactions.execute(status -> work.get()));
     }

@@ -5,12 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the health endpoint shows. Only a refused signature is {@code DOWN}. Any other problem is {@code UNDELIVERED}, which Spring
- * Boot leaves out of the overall status, because the shop must go on while the refund service is away.
+ * What the health endpoint shows. Only a refused signature is {@code DOWN}. Any other problem is {@code UNDELIVERED},
+ * which Spring Boot leaves out of the overall status, because the application must stay in service while Refund Fence
+ * is unreachable.
  */
 record OutboxHealth(String status, Map<String, Object> details) {
 
-    /** A row that no relay takes up never gets a {@code problem}, so a wait of this length is reported too. */
+    /** A longer wait is reported even without a problem, because a row gets none while no relay is running. */
     private static final Duration LONGEST_NORMAL_WAIT = Duration.ofMinutes(5);
 
     static OutboxHealth of(Outbox outbox, Delivery delivery) {

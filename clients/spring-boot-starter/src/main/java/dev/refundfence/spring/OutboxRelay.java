@@ -13,7 +13,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
-/** Works through the outbox in the background. Every instance of the shop runs one, and they share the rows. Thread-safe. */
+/**
+ * The background threads that send the outbox's rows to Refund Fence, poll the refunds and call the listeners. Every
+ * instance of the application runs one relay, and the relays share the rows. Thread-safe.
+ */
 public final class OutboxRelay implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutboxRelay.class);
@@ -62,7 +65,8 @@ public final class OutboxRelay implements SmartLifecycle {
     private boolean advanceOne(long dueBy) {
         Outbox.Claim claim = outbox.claim(dueBy, settings.lease());
         if (claim != null) {
-            // The reads of a delivered refund go on for days, and are no part of the shop's request.
+            // Only the delivery joins the trace of the request that added the row. The polling afterwards can last
+            // days.
             TraceParent.runIn(claim.delivered() ? null : claim.traceParent(), () -> delivery.advance(claim));
         }
         return claim != null;
@@ -85,7 +89,8 @@ public final class OutboxRelay implements SmartLifecycle {
         try {
             while (!pool.isShutdown()) {
                 runLoggingFailures(() -> {
-                    // The server and the login can both change while the shop runs.
+                    // Repeated, because a failover or a rotation of credentials can change the database's server or
+                    // login.
                     outbox.locateRelayTable();
                     outbox.prune(settings.retention());
                     return true;
@@ -98,12 +103,12 @@ public final class OutboxRelay implements SmartLifecycle {
         }
     }
 
-    // Errors too: a listener's missing class must not end the thread that delivers all other refunds.
+    // Catches Error too: a listener's NoClassDefFoundError must not end a thread that delivers other refunds.
     private static boolean runLoggingFailures(BooleanSupplier work) {
         try {
             return work.getAsBoolean();
         } catch (RuntimeException | Error e) {
-            LOG.error("The refund outbox could not be worked on, and is tried again", e);
+            LOG.error("Processing the refund outbox failed, and will be retried", e);
             return false;
         }
     }

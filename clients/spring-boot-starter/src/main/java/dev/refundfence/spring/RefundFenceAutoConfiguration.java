@@ -36,7 +36,10 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** Provides {@link Refunds} and {@link OutboxRelay} over the shop's primary {@code DataSource} and transaction manager. */
+/**
+ * Provides {@link Refunds} and {@link OutboxRelay} on the application's primary {@code DataSource} and transaction
+ * manager.
+ */
 @AutoConfiguration
 @ConditionalOnProperty(name = "refund-fence.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(RefundFenceProperties.class)
@@ -72,7 +75,7 @@ public final class RefundFenceAutoConfiguration {
     @DependsOnDatabaseInitialization
     Outbox refundFenceOutbox(
             DataSource dataSource, ObjectProvider<TransactionManager> managers, RefundFenceProperties settings) {
-        // Transaction managers bind their connection to the target of such a proxy.
+        // A transaction manager binds its connection to the proxy's target, so the target is what must be observed.
         DataSource database = dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
@@ -87,7 +90,7 @@ public final class RefundFenceAutoConfiguration {
         return outbox;
     }
 
-    // The listeners are looked up at each call, because they may depend on Refunds.
+    // The listeners are looked up at each call, because one that injects Refunds would otherwise form a cycle of beans.
     @Bean
     Delivery refundFenceDelivery(
             Outbox outbox,
@@ -113,15 +116,16 @@ public final class RefundFenceAutoConfiguration {
         return new Refunds(outbox, relay);
     }
 
-    /** A nested class, so that its client is declared before the one over HTTP. */
+    /** Spring reads nested classes first, so this client takes precedence over the outer class's HTTP client. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(TemporalRefundClient.class)
     @ConditionalOnMissingBean(RefundClient.class)
     static class TemporalClientConfiguration implements DisposableBean {
-        // No bean, because the shop may have its own connection to Temporal.
+        // Not a bean, because it would collide with the application's own connection to Temporal.
         private @Nullable WorkflowServiceStubs connection;
 
-        // The condition is on the method, so that the target is not resolved if the shop has its own client.
+        // The condition is on the method, so that a placeholder in the target need not resolve if the application has
+        // its own RefundClient.
         @Bean
         @ConditionalOnProperty("refund-fence.temporal.target")
         RefundClient refundFenceTemporalClient(RefundFenceProperties settings) {
@@ -165,7 +169,7 @@ public final class RefundFenceAutoConfiguration {
         MeterBinder refundFenceGauges(Outbox outbox) {
             return registry -> {
                 Gauge.builder("refund.outbox.waiting", () -> outbox.backlog().rows())
-                        .description("Orders that are undelivered or have a problem")
+                        .description("Outbox rows that are undelivered or have a problem")
                         .register(registry);
                 Gauge.builder(
                                 "refund.outbox.longest.wait",

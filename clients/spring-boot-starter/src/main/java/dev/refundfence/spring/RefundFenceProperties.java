@@ -6,8 +6,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). Those of the connection are not read if the
- * shop has a {@code RefundClient} bean.
+ * The settings under {@code refund-fence.*} (docs/how-to/spring-boot.md). The connection's settings are not read if
+ * there is a {@code RefundClient} bean.
  *
  * @param enabled Whether the starter is on. If false, it has no beans, creates no table and sends nothing.
  * @param url The address of the refund service, such as {@code https://refunds.example}.
@@ -21,7 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("refund-fence")
 record RefundFenceProperties(
         @DefaultValue("true") boolean enabled,
-        // Text, so that an unresolved placeholder does not fail a test that has a fake client.
+        // A String and not a URI, so that an unresolved placeholder does not fail a test that has a fake client.
         @Nullable String url,
         @Nullable String scope,
         @Nullable String secret,
@@ -31,10 +31,10 @@ record RefundFenceProperties(
         @DefaultValue OutboxSettings outbox) {
 
     /**
-     * The way through Temporal.
+     * The settings for reaching Refund Fence through Temporal.
      *
-     * @param target The Temporal server as {@code host:port}, without TLS. If it is set, orders go through Temporal and
-     *     not over HTTP.
+     * @param target The Temporal server as {@code host:port}, without TLS. If it is set, requests go through Temporal
+     *     and not over HTTP.
      * @param namespace The namespace of the refund workers.
      */
     record Temporal(

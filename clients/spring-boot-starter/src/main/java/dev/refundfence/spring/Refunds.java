@@ -11,16 +11,18 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Decides refunds inside the shop's own transaction (docs/how-to/spring-boot.md). Each call only writes a row, so it works while the refund
- * service is down. The order is sent after the commit, also after a crash, and never after a rollback. {@link RefundListener}s hear
- * the outcome.
+ * Requests refunds inside the application's own transaction (docs/how-to/spring-boot.md). Each call only writes a row
+ * to an outbox table, so it works while Refund Fence is down. The request is sent after the commit, even after a crash,
+ * and never after a rollback. {@link RefundListener}s receive the outcome.
  *
- * <p>Each method throws {@link IllegalTransactionStateException} before it writes, unless an open read-write transaction holds a
- * connection to the table that the relay reads. So it throws after the commit, in a transaction of another database, and for a tenant with a
- * table of its own. It throws {@link IllegalArgumentException} for a malformed order.
+ * <p>Each method throws {@link IllegalTransactionStateException} before it writes, unless an open read-write
+ * transaction holds a connection to the table that the relay reads. So it throws after the commit, in a transaction of
+ * another database, and for a tenant with a table of its own. It throws {@link IllegalArgumentException} for a
+ * malformed request.
  *
- * <p>A repeat with the same values does nothing. A refund's key takes other values only if the service has refused the order as wrong. Once a
- * row is deleted ({@code refund-fence.outbox.retention}), only the service recognises a repeat, and still pays nothing twice. Thread-safe.
+ * <p>A repeat with the same values does nothing. A refund's key takes other values only if Refund Fence has refused the
+ * request as wrong. Once a row is deleted ({@code refund-fence.outbox.retention}), only Refund Fence recognises a
+ * repeat, and it still pays nothing twice. Thread-safe.
  */
 public final class Refunds {
 
@@ -52,7 +54,8 @@ public final class Refunds {
                 outbox.deleteIfRefused(row);
             }
         }
-        // Each version has its own row, so none is lost. The service takes them in any order.
+        // The row's name is a hash of its body, so each different registration of a payment gets its own row and none
+        // overwrites another. Refund Fence accepts them in any order.
         String body = Orders.json(payment);
         add(
                 Outbox.PAYMENT,
@@ -62,8 +65,9 @@ public final class Refunds {
     }
 
     /**
-     * A registration without earlier refunds does not correct one that has some. Example: a refund of 30.00 under the key return-1 is declared
-     * with a wrong date. If the shop's next routine registration replaced that, a replay of return-1 would pay the 30.00 again.
+     * Whether the new registration replaces the refused one. One without earlier refunds never replaces one that has
+     * some. Example: an earlier refund of 30.00 under the key return-1 is declared with a wrong date. If the next
+     * routine registration replaced that row, a replay of return-1 would pay the 30.00 again.
      */
     private static boolean corrects(NewPayment payment, NewPayment refused) {
         return !payment.equals(refused)
@@ -77,9 +81,9 @@ public final class Refunds {
     }
 
     /**
-     * Decides a refund. A payment that it carries is registered when the refund is sent.
+     * Requests a refund. A payment that the request carries is registered when the request is sent.
      *
-     * @throws KeyReusedException if its key was used for another payment or amount
+     * @throws KeyReusedException if the key was used for another payment or amount
      */
     public void request(NewRefund refund) {
         NewRefund stored = Orders.refund(add(Outbox.REFUND, refund.key(), refund.paymentId(), Orders.json(refund)));
@@ -87,7 +91,8 @@ public final class Refunds {
             throw new KeyReusedException(
                     "this is " + refund + ", but its key already names " + stored + ", which may be paid");
         }
-        // The row keeps the first request, so what a repeat adds needs a row of its own.
+        // The refund's row keeps the first request. If this repeat adds a payment or further earlier refunds, they are
+        // stored as a registration of their own.
         NewPayment carried = refund.payment();
         if (carried != null
                 && (stored.payment() == null
@@ -98,7 +103,7 @@ public final class Refunds {
 
     private String add(String kind, String name, String paymentId, String body) {
         String stored = outbox.add(kind, name, paymentId, body);
-        // Otherwise the relay finds the row within a second.
+        // Wakes the relay after the commit. Without this it would find the row at its next poll, within a second.
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override

@@ -7,8 +7,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Which table a connection means by {@code refund_outbox}. The connection is asked, and not the {@code DataSource}, so it does not matter
- * how the shop routes its tenants or which proxies hide the routing.
+ * Identifies the table that a connection reaches under the name {@code refund_outbox}. The connection is asked, and not
+ * the {@code DataSource}, so it does not matter how the application routes its tenants or which proxies hide the
+ * routing.
  *
  * @param schema the name of the table's database and schema
  * @param server identifies the server that answers
@@ -26,7 +27,10 @@ record TableLocation(String schema, String server, String login) {
         }
     }
 
-    /** A second pool reaches the same server with another login. After a failover, the same login reaches another server. */
+    /**
+     * The schema must be equal, and either the server or the login. A second pool may reach the same server with
+     * another login, and after a failover the same login reaches another server.
+     */
     boolean isSameTableAs(TableLocation other) {
         return schema.equals(other.schema) && (server.equals(other.server) || login.equals(other.login));
     }

@@ -1,4 +1,4 @@
-/** The Spring Boot starter, with which an order service requests refunds inside its own transactions. */
+/** The Spring Boot starter, with which an application requests refunds inside its own transactions. */
 @NullMarked
 package dev.refundfence.spring;
 

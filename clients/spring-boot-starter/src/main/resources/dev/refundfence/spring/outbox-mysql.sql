@@ -20,7 +20,7 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     attempt               BIGINT       NOT NULL DEFAULT 0,
     -- Why the last attempt failed.
     problem               VARCHAR(500) NULL,
-    -- Since when the row has been undelivered or has had a problem; otherwise null.
+    -- Since when the row has been undelivered or has had a problem. Otherwise null.
     waiting_since         BIGINT       NULL,
     created_at            BIGINT       NOT NULL,
     -- When a relay should next work on the row. Null when nothing is left to do.

@@ -25,11 +25,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund service in memory. It has the real rules for repeats, conflicts, balances and stored refusals, and passes the same suite
- * as the real clients. It knows no approvals or daily limits, takes any provider, and believes a payment's earlier refunds.
+ * An in-memory Refund Fence for tests. It has the real rules for repeats, conflicts, balances and stored refusals, and
+ * passes the same suite as the real clients. It has no approvals or daily limits, accepts any provider, and does not
+ * verify a payment's earlier refunds.
  *
- * <p>An accepted refund succeeds at once, unless the test has chosen another fate for its key or has paused sends. A control that
- * does not fit its refund's state throws {@link IllegalStateException}. Thread-safe.
+ * <p>An accepted refund succeeds at once, unless the test has chosen another outcome for its key or has paused sends. A
+ * method that does not fit the refund's state throws {@link IllegalStateException}. Thread-safe.
  */
 public final class FakeRefundClient implements RefundClient {
 
@@ -37,7 +38,7 @@ public final class FakeRefundClient implements RefundClient {
 
     private static final Outcome SUCCESS = new Outcome(State.SUCCEEDED, null);
 
-    /** {@code earlierMinor}: the sum of its earlier refunds. */
+    /** A registered payment. {@code earlierMinor} is the sum of its earlier refunds, in minor units. */
     private record Payment(NewPayment registered, Money captured, long earlierMinor) {}
 
     private final Map<String, Payment> payments = new HashMap<>();
@@ -53,7 +54,10 @@ public final class FakeRefundClient implements RefundClient {
     private boolean refusesCredentials;
     private boolean losesNextReply;
 
-    /** The provider shows this as all that was captured of its payment, which can then be named without an amount. */
+    /**
+     * Sets the total that the fake provider reports as captured, so that the payment can be registered without an
+     * amount.
+     */
     public synchronized void capture(String providerPaymentId, Money total) {
         capturedAtProvider.put(providerPaymentId, total);
     }
@@ -83,7 +87,7 @@ public final class FakeRefundClient implements RefundClient {
         setOutcome(requireState(key, State.SUCCEEDED), new Outcome(State.RETURNED, null));
     }
 
-    /** Operators pay this failed, returned or reviewed refund by a bank transfer. */
+    /** Imitates operators who pay this refund by a bank transfer. It must be failed, returned or in review. */
     public synchronized void payAnotherWay(String key) {
         setOutcome(
                 requireState(key, State.FAILED, State.RETURNED, State.MANUAL_REVIEW),
@@ -116,7 +120,10 @@ public final class FakeRefundClient implements RefundClient {
         refusesCredentials = refuses;
     }
 
-    /** The refunds that have succeeded and not come back, in the order of their requests. Each is a {@link Refund#order}. Earlier refunds are not among them. */
+    /**
+     * The requests of the refunds that have succeeded and were not returned, oldest first. Earlier refunds of other
+     * systems are left out.
+     */
     public synchronized List<NewRefund> paid() {
         return refunds.values().stream()
                 .filter(refund -> refund.state() == State.SUCCEEDED && !earlierKeys.contains(refund.key()))
@@ -221,7 +228,7 @@ public final class FakeRefundClient implements RefundClient {
         return !refunds.getOrDefault(earlier.key(), earlier).order().hasTermsOf(earlier.order());
     }
 
-    /** If both systems have got a request, and it is not sent here yet, operators decide. */
+    /** Stores an earlier refund under its key. If that key was also requested here and is unsent, it goes to review. */
     private void storeEarlierRefund(Refund earlier) {
         Refund asked = refunds.putIfAbsent(earlier.key(), earlier);
         if (asked == null) {
@@ -231,7 +238,10 @@ public final class FakeRefundClient implements RefundClient {
         }
     }
 
-    /** Two ids name one payment if at most one of them is the caller's own. */
+    /**
+     * Registers the payment that the request carries, and accepts the refund. If the payment is already registered
+     * under another id, that id is used, provided that one of the two ids is the provider's own.
+     */
     private Acceptance registerAndAccept(NewPayment payment, NewRefund order) {
         String registeredId = registeredIdOf(payment);
         String id = registeredId != null && List.of(registeredId, payment.paymentId()).contains(payment.providerPaymentId())

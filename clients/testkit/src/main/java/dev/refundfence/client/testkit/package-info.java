@@ -1,4 +1,4 @@
-/** A refund service in memory, for the tests of an order service. */
+/** An in-memory Refund Fence for a caller's tests. */
 @NullMarked
 package dev.refundfence.client.testkit;
 
