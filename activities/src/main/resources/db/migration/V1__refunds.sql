@@ -386,23 +386,24 @@ CREATE TABLE batches (
     name            VARCHAR(200) NOT NULL,
     -- The operator who uploaded it; null if its caller did.
     uploaded_by     VARCHAR(128) NULL,
-    -- The file's first row as a JSON array, and what else is needed to write the result in the file's own format.
+    -- The file's first row as a JSON array, and its column separator. The result file reuses both.
     header          MEDIUMTEXT   NOT NULL,
     format          VARCHAR(64)  NOT NULL,
-    -- Of the file's bytes. Null during the upload, and again after a cancel, so that the same file may start a new batch.
+    -- The hash of the file's bytes, by which a repeated upload finds its batch. Null during the upload, and again after
+    -- a cancel, so that the same file may start a new batch.
     sha256          CHAR(64)     NULL,
     state           VARCHAR(16)  NOT NULL,
     pause           VARCHAR(16)  NULL,
-    -- Why it is paused or cancelled, or its check waits.
+    -- Why the batch is paused or cancelled, or why its check is waiting.
     note            VARCHAR(500) NULL,
 
-    -- How many lines are stored, and how far the check, the acceptance and the cancel have come.
+    -- How many lines are stored, and three cursors: how many lines are checked, turned into refunds, and cancelled.
     line_count      INT          NOT NULL DEFAULT 0,
     checked_lines   INT          NOT NULL DEFAULT 0,
     accepted_lines  INT          NOT NULL DEFAULT 0,
     cancelled_lines INT          NOT NULL DEFAULT 0,
-    -- The instance that has last moved the batch, and the end of its lease. This only avoids duplicate work: the three
-    -- cursors are the fence. A lease that ended long ago, while work is left, shows that the batch is stuck.
+    -- The instance that last advanced the batch, and the end of its lease. This only avoids duplicate work: a step commits
+    -- only if its cursor is unchanged. A lease that ended long ago, while work is left, shows that the batch is stuck.
     runner          CHAR(36)     NULL,
     runner_until    DATETIME(6)  NULL,
 
@@ -410,12 +411,13 @@ CREATE TABLE batches (
     totals          MEDIUMTEXT   NOT NULL,
     needs_approval  BOOLEAN      NOT NULL,
     digest          CHAR(64)     NULL,
-    -- Null if its caller has started it.
+    -- The operator who approved the batch; null before the start, and if its caller has started it.
     approved_by     VARCHAR(128) NULL,
     started_at      DATETIME(6)  NULL,
     -- The epoch of database_identity at the start, or at an operator's last resume. A later loss of commits stops the batch.
     epoch           BIGINT       NOT NULL DEFAULT 0,
-    -- While its first refunds have no result, the dispatcher takes only the refunds that were due by trial_until.
+    -- A batch starts on trial: its first ten refunds are sent, and it pauses if six of them fail for one cause.
+    -- trial_until is when those ten were accepted. Until they have results, no refund that became due later is sent.
     on_trial        BOOLEAN      NOT NULL DEFAULT TRUE,
     trial_until     DATETIME(6)  NULL,
 
@@ -423,7 +425,7 @@ CREATE TABLE batches (
     -- The last change of state; during the upload, the last stored chunk.
     changed_by      VARCHAR(128) NOT NULL,
     changed_at      DATETIME(6)  NOT NULL,
-    -- Null while the runner has work to do for it.
+    -- When the last line got its final outcome; null until then.
     ended_at        DATETIME(6)  NULL,
     content_since   DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_batches PRIMARY KEY (id),
@@ -460,7 +462,8 @@ CREATE TABLE batch_lines (
 CREATE INDEX ix_batch_lines_key ON batch_lines (batch_id, operation_key, fingerprint, line);
 CREATE INDEX ix_batch_lines_content ON batch_lines (content_since);
 
--- What the check made of a line. The acceptance can still refuse the line, but never changes its payment or its amount.
+-- The result of checking a line. The line can still be refused when it is to become a refund, but its payment and its
+-- amount never change.
 CREATE TABLE batch_verdicts (
     batch_id            BIGINT       NOT NULL,
     line                INT          NOT NULL,
@@ -468,7 +471,7 @@ CREATE TABLE batch_verdicts (
     code                VARCHAR(32)  NULL,
     message             VARCHAR(500) NULL,
     -- The payment as it is registered, or will be; null if the check did not get that far.
-    -- captured_minor is null unless this line registers the payment, or lets it grow.
+    -- captured_minor is null unless this line registers the payment, or raises its captured amount.
     payment_id          VARCHAR(128) NULL,
     provider            VARCHAR(32)  NULL,
     provider_account    VARCHAR(128) NULL,
@@ -476,13 +479,13 @@ CREATE TABLE batch_verdicts (
     captured_minor      BIGINT       NULL,
     currency            CHAR(3)      NULL,
     amount_minor        BIGINT       NULL,
-    -- The id of the payment's newest refund at the check, or 0.
+    -- The id of the payment's newest refund at the check, or 0. The preview did not include any refund with a higher id.
     newest_checked      BIGINT       NULL,
     CONSTRAINT pk_batch_verdicts PRIMARY KEY (batch_id, line)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_batch_verdicts_verdict ON batch_verdicts (batch_id, verdict, line);
--- The earlier lines of the same payment, by either of its ids.
+-- These two find a batch's earlier lines for the same payment, by the caller's id or the provider's.
 CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (batch_id, payment_id);
 CREATE INDEX ix_batch_verdicts_provider_payment ON batch_verdicts (batch_id, provider_payment_id);
 
@@ -762,7 +765,7 @@ CREATE TABLE provider_controls (
     -- When an operator last said that the merchant's balance there is topped up, and who; null if nobody has.
     topped_up_at     DATETIME(6)   NULL,
     topped_up_by     VARCHAR(128)  NULL,
-    -- The end of its newest lock-out; null if it never had one.
+    -- Until when the provider refuses all our calls because we called too often; null if it never did.
     locked_until     DATETIME(6)   NULL,
     CONSTRAINT pk_provider_controls PRIMARY KEY (provider),
     CONSTRAINT ck_provider_controls_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
@@ -850,11 +853,12 @@ CREATE TABLE database_identity (
     server          VARCHAR(64)  NOT NULL,
     -- The replication group of that server, as it was last bootstrapped; null if there is none, or it cannot be read.
     server_group    VARCHAR(128) NULL,
-    -- How often an operator has adopted the database.
+    -- How often an operator has adopted the database, that is accepted it although it may have lost commits.
     epoch           BIGINT       NOT NULL DEFAULT 0,
     -- Whether commits may have been lost since the last adoption. Nothing is sent meanwhile.
     unadopted       BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- Set while the only reason for that is a gap in the heartbeats, so that an operator may say that nothing was restored.
+    -- A period without heartbeats. Set only while that gap is the sole reason for unadopted: an operator may then confirm
+    -- that the database was not restored, instead of adopting it.
     silent_since    DATETIME(6)  NULL,
     silent_until    DATETIME(6)  NULL,
     -- The newest heartbeats.checked_at before that gap. It becomes lost_from if the database is adopted.
@@ -862,7 +866,8 @@ CREATE TABLE database_identity (
     -- No lost send began before lost_from (null if no heartbeat has survived), or after lost_until.
     lost_from       DATETIME(6)  NULL,
     lost_until      DATETIME(6)  NULL,
-    -- A refund that was accepted before old_before may have lost a cancel or a decision; before doubt_until, a send.
+    -- A refund that was accepted before old_before may have lost a cancel or an operator's decision.
+    -- A refund that was accepted before doubt_until may have been sent already, by a send whose record is lost.
     old_before      DATETIME(6)  NULL,
     doubt_until     DATETIME(6)  NULL,
     -- The epoch in which lost_from was set. lost_from covers the losses of all later adoptions.
@@ -884,7 +889,7 @@ CREATE TABLE heartbeats (
     instance   CHAR(36)    NOT NULL,
     beat       BIGINT      NOT NULL,
     at         DATETIME(6) NOT NULL,
-    -- Its last check at which Temporal's record could be read, and had taken the last write; null if never.
+    -- The time of its last heartbeat while Temporal was available for reads and writes; null if there was none.
     checked_at DATETIME(6) NULL,
     -- Whether the process is known to have ended, so that none of its commits can be newer than this row.
     gone       BOOLEAN     NOT NULL DEFAULT FALSE,

@@ -16,20 +16,24 @@ import org.jspecify.annotations.Nullable;
  * @param id Its number.
  * @param scope The caller whose refunds these are.
  * @param name The file's name, as it was uploaded.
- * @param state One of {@code checking}, {@code checked}, {@code running}, paused, {@code finished} and {@code cancelled}.
- * @param pause Why it is paused: {@code operator}, {@code caller}, {@code failing_alike}, {@code low_balance}, {@code daily_limit} or {@code failover}.
+ * @param state One of {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} and
+ *     {@code cancelled}.
+ * @param pause Why it is paused: {@code operator}, {@code caller}, {@code failing_alike}, {@code low_balance},
+ *     {@code daily_limit} or {@code failover}.
  * @param note The detail of a pause or a cancel. A caller does not see what an operator wrote.
  * @param lines How many lines the file has, without its header.
  * @param checkedLines How many of them are checked.
  * @param needsApproval Whether an approver must start it. It is final once the batch is checked.
- * @param digest What the start must repeat. It is there once the batch is checked.
+ * @param digest A hash of the file and its sums, which the request to start the batch must quote. It is present once
+ *     the batch is checked.
  * @param uploadedBy The operator who uploaded it. Only operators see this.
  * @param approvedBy The operator who approved it. Only operators see this.
  * @param createdAt When it was uploaded.
  * @param startedAt When it was started.
- * @param endedAt When its last line got an outcome. A cancelled batch ends when the refunds that were already sent have ended.
- * @param preview What the check has found. It is there once the batch is checked, but not in a list.
- * @param progress How far it has come. It is not in a list.
+ * @param endedAt When its last line got an outcome. A cancelled batch ends when the refunds that were already sent have
+ *     ended.
+ * @param preview What the check has found. It is present once the batch is checked, but not in a list.
+ * @param progress How many lines have each outcome so far. It is not in a list.
  */
 public record BatchAnswer(
         long id,
@@ -142,7 +146,7 @@ public record BatchAnswer(
      * @param paymentId The id under which its payment is registered, or will be.
      * @param amountMinor Its amount, with {@code all} resolved.
      * @param currency The amount's currency.
-     * @param verdict What the check made of it.
+     * @param verdict The result of its check, such as {@code ready} or {@code refused}.
      * @param outcome What has become of it.
      * @param code Why it is refused, has failed or is in review.
      * @param detail For people: the column and the fix.

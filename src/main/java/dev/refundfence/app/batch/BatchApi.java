@@ -26,8 +26,8 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * The requests about batches that callers and operators have in common. A caller finds only its own batches. Ids and query parameters are
- * taken as they were sent, and every refusal is a {@link ProblemException}. Thread-safe.
+ * The batch endpoints that the callers' API and the operator API share. A caller finds only its own batches. Ids and
+ * query parameters are passed in as unvalidated text, and every refusal is a {@link ProblemException}. Thread-safe.
  */
 @Component
 public final class BatchApi {
@@ -44,7 +44,7 @@ public final class BatchApi {
         this.reports = reports;
     }
 
-    /** 201 for a new batch, and 200 if the caller {@code scope} has a batch of the same bytes. */
+    /** Stores the file. Responds with 201 for a new batch, or 200 if the caller has a batch with the same bytes. */
     public ResponseEntity<BatchAnswer> upload(Actor actor, String scope, @Nullable String name, InputStream bytes)
             throws IOException {
         try {

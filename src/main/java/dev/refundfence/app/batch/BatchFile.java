@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the file throws a {@link RefusedFileException}, at the latest from the last {@link #next}. Not thread-safe.
  */
 final class BatchFile implements Iterator<BatchLine> {
-    /** What the result adds to each line. An upload ignores them, so that a result can be corrected and uploaded. */
+    /** The columns that the result file adds. An upload ignores them, so a result can be corrected and uploaded. */
     static final List<String> RESULT_COLUMNS =
             List.of("outcome", "refund_state", "refund_amount", "provider_refund_id", "code", "detail");
 
@@ -95,7 +95,7 @@ final class BatchFile implements Iterator<BatchLine> {
                 : new Columns(List.of("operation_key", "payment_id", amount), List.of("currency", "reason"));
     }
 
-    /** The column that holds this amount: in minor units if the file has that one, else in major units. */
+    /** The name of an amount's column: {@code amount_minor} if the header has that, and otherwise {@code amount}. */
     private String column(String amount) {
         return header.contains(amount + "_minor") ? amount + "_minor" : amount;
     }
@@ -121,7 +121,8 @@ final class BatchFile implements Iterator<BatchLine> {
         }
         List<String> cells = undamagedCells(row);
         ahead = csv.next();
-        // A currency that is cut short is no currency, whereas 105.00 that is cut to 10 is still an amount.
+        // A last line without a line break may be cut off: 105.00 may have become 10. It is accepted if it ends in a
+        // currency, where a missing letter would show.
         String unfinished = ahead == null ? csv.unfinishedColumn(row) : "";
         if (!unfinished.isEmpty()
                 && !(unfinished.equals("currency") && row.text("currency").length() == 3)) {
@@ -205,7 +206,7 @@ final class BatchFile implements Iterator<BatchLine> {
                 metadata);
     }
 
-    /** Null if the line does not carry its payment. */
+    /** The payment that the line asks to register; null if its provider and captured columns are all empty. */
     private @Nullable PaymentRequest payment(CsvRow row, String paymentId) throws WrongValue {
         Money captured = row.optional(column("captured")) == null ? null : money(row, column("captured"));
         String account = row.optional("provider_account");
@@ -264,7 +265,7 @@ final class BatchFile implements Iterator<BatchLine> {
         return major;
     }
 
-    /** Has no stack trace, because a million lines may be wrong. */
+    /** A validation error of one line. It has no stack trace, because a million lines may be wrong. */
     private static final class WrongValue extends Exception {
         private static final long serialVersionUID = 1L;
 

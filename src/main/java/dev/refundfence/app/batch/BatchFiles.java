@@ -28,7 +28,7 @@ public final class BatchFiles {
     /** The largest file: 256 MiB. */
     public static final long MOST_BYTES = 256L << 20;
 
-    // Bounds the temporary files of this instance (docs/how-to/deploy.md).
+    // At most four uploads at once, which bounds this instance's temporary files (docs/how-to/deploy.md).
     private final Semaphore room = new Semaphore(4);
     private final BatchUploads uploads;
     private final BatchReports reports;
@@ -43,17 +43,19 @@ public final class BatchFiles {
     }
 
     /**
-     * Receives the whole file and reads it through before it stores a line. The batch is then checked in the background. Idempotent.
+     * Receives the whole file and reads it through before it stores a line. The batch is then checked in the
+     * background. Idempotent.
      *
-     * @param operator who uploads it, after the role {@code reviewer} was checked; null if the caller {@code scope} does
+     * @param operator the uploader, whose role {@code reviewer} is already checked; null if the caller itself uploads
      * @param name the file's name, for display
      * @throws RefusedFileException if the file is damaged, cut off or has too many lines
-     * @throws ProblemException if the scope is unknown, the uploader or four others are uploading, or the bytes break off or exceed {@link #MOST_BYTES}
+     * @throws ProblemException if the caller is unknown, the uploader or four others are already uploading, or the
+     *     bytes break off or exceed {@link #MOST_BYTES}
      * @throws IOException if the temporary copy cannot be written or read
      */
     public BatchUploads.Uploaded upload(String scope, @Nullable String operator, String name, InputStream bytes)
             throws IOException {
-        // A made-up caller would have no daily limit.
+        // An operator could otherwise name a made-up caller, which would have no daily limit.
         if (!scopes.contains(scope)) {
             throw new ProblemException(BatchProblem.SCOPE_UNKNOWN, "scope must name a caller of refunds.clients");
         }
@@ -98,7 +100,7 @@ public final class BatchFiles {
         }
     }
 
-    /** Whether every line is checked, and so has a line in the result. */
+    /** Whether the result file can be written, which needs every line to be checked. */
     public static boolean hasResult(Batch batch) {
         return batch.checkedLines() == batch.lines();
     }

@@ -2,7 +2,10 @@ package dev.refundfence.app.batch;
 
 import dev.refundfence.http.ProblemCode;
 
-/** Why a file is refused as a whole (422), or a command to a batch. Codes are stable; titles may change. */
+/**
+ * The problem codes for a refused file (422), and for a refused command to a batch. Codes are stable; titles may
+ * change.
+ */
 public enum BatchProblem implements ProblemCode {
     /** The file is empty, or is not text in UTF-8 or UTF-16. Save it as CSV; Excel calls that "CSV UTF-8". */
     FILE_UNREADABLE(422, "File unreadable"),
@@ -29,7 +32,7 @@ public enum BatchProblem implements ProblemCode {
     OWN_BATCH(403, "Own batch"),
     /** The batch needs an approval, so its caller cannot start it. Ask an operator with the role {@code approver}. */
     APPROVAL_REQUIRED(403, "Approval required"),
-    /** The digest is not that of this batch. Read the preview again, and repeat its {@code digest}. */
+    /** The quoted digest does not match this batch. Read the preview again, and send its {@code digest}. */
     DIGEST_DIFFERS(409, "Digest differs"),
     /** The batch's state does not allow this. Read the batch again. */
     WRONG_STATE(409, "Wrong state");

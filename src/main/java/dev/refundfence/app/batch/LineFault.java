@@ -2,7 +2,7 @@ package dev.refundfence.app.batch;
 
 import dev.refundfence.core.Worded;
 
-/** Why one line of a file cannot be read. The word is the line's code in the preview and in the result, and is stable. */
+/** The validation errors of one line of a file. In lower case, each is a stable code in the preview and the result. */
 public enum LineFault implements Worded {
     /** A spreadsheet has turned an id into a number such as 8.81E+15. */
     ID_DAMAGED,

@@ -17,7 +17,7 @@ public final class RefusedFileException extends RuntimeException {
         return code;
     }
 
-    /** As a spreadsheet shows it; the header is line 1. */
+    /** The number of the wrong line as a spreadsheet shows it; the header is line 1. */
     public long line() {
         return line;
     }

@@ -1,4 +1,4 @@
-/** The file format of batches, and what both HTTP APIs say about a batch. */
+/** Parses batch files, writes their result files, and holds the batch endpoints that both HTTP APIs share. */
 @NullMarked
 package dev.refundfence.app.batch;
 

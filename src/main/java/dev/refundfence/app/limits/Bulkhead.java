@@ -28,13 +28,16 @@ public final class Bulkhead implements ServletRequestListener {
 
     /** The kinds of work. Each has a share of its own, so that blocked writes stop no reads. */
     public enum Work {
-        /** A request uses one connection at a time, so a third of its pool is left for the others. */
+        /** Read requests. Each uses one connection at a time, so a third of the pool is left for other principals. */
         READ(Databases.READ_CONNECTIONS * 2 / 3, "requests that read"),
-        /** As for reads. */
+        /** Write requests, with the same part of their own pool. */
         WRITE(Databases.WRITE_CONNECTIONS * 2 / 3, "requests that write"),
-        /** A session holds a connection while the issuer is asked for its roles. A slow issuer must not take those of the callers. */
+        /**
+         * Refreshes of a session's roles. Each holds a database connection while it waits for the single sign-on's
+         * issuer, so a slow issuer could otherwise use up the pool.
+         */
         SIGN_ON(2, "checks of roles"),
-        /** An uploaded file that is checked or stored. */
+        /** Uploads. A principal may have one file being received or stored. */
         FILE(1, "file");
 
         private final int share;
@@ -46,25 +49,25 @@ public final class Bulkhead implements ServletRequestListener {
         }
     }
 
-    /** Someone who is authenticated. The names come from the configuration, which bounds their number. */
+    /** An authenticated caller, operator or provider. Strangers are none, so the map of shares stays small. */
     public record Principal(String kind, String name) {
 
         public static Principal caller(String scope) {
             return new Principal("caller", scope);
         }
 
-        /** The same one at the API and at the desk. */
+        /** An operator has one share for the API and the desk together. */
         public static Principal operator(String name) {
             return new Principal("operator", name);
         }
 
-        /** As the sender of webhooks. */
+        /** A provider, as the sender of webhooks. */
         public static Principal provider(String name) {
             return new Principal("provider", name);
         }
     }
 
-    /** One unit of a share. Any thread may close it, and more than once. */
+    /** The right to one piece of work in progress. Any thread may close it, and more than once. */
     public static final class Permit implements AutoCloseable {
         private final Semaphore share;
         private final AtomicBoolean isHeld = new AtomicBoolean(true);
@@ -110,9 +113,9 @@ public final class Bulkhead implements ServletRequestListener {
         this.wait = wait;
     }
 
-    /** Like {@link #acquire}, for a request, before it uses the database. The end of the request closes the permit. */
+    /** Acquires a read or write permit for an HTTP request. The permit is released when the request ends. */
     public Permit admit(Principal who, HttpServletRequest request) {
-        // A request that is forwarded passes the security filters again.
+        // A forwarded request passes the security filters again, and must not take a second permit.
         if (request.getAttribute(PERMIT) instanceof Permit held) {
             return held;
         }

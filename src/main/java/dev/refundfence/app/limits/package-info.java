@@ -1,4 +1,4 @@
-/** Bounds how many requests one sender makes, and how many it has open at once. */
+/** Bounds how many requests one sender has in progress, and gives requests their own connection pools. */
 @NullMarked
 package dev.refundfence.app.limits;
 

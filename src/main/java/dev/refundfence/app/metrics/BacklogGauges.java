@@ -41,7 +41,7 @@ class BacklogGauges {
     private final Supplier<Backlog> numbers;
     private final MeterRegistry registry;
     private final Map<String, MultiGauge> gauges = new LinkedHashMap<>();
-    // Read by scrapes, by gauge name and tags.
+    // The latest values, by gauge name and tags. The registered gauges read them at each scrape.
     private final Map<String, Map<Tags, Number>> values = new ConcurrentHashMap<>();
     // Starts at 1, because the application does not start without its database.
     private final AtomicInteger databaseUp;

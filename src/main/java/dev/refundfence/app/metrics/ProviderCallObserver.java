@@ -38,7 +38,7 @@ public final class ProviderCallObserver {
         this.registry = registry;
     }
 
-    /** A gateway that returns and throws exactly what {@code gateway} does. */
+    /** Wraps {@code gateway} in a proxy that measures its calls, and changes no result or exception. */
     public ProviderGateway observe(String provider, ProviderGateway gateway) {
         var proxy = new ProxyFactory(ProviderGateway.class, (MethodInterceptor) call -> {
             String kind = KINDS.get(call.getMethod().getName());

@@ -35,7 +35,8 @@ class RefundMetrics implements Consumer<MetricEvent> {
 
     RefundMetrics(MeterRegistry registry) {
         this.registry = registry;
-        // Alerts fire on an increase, and Prometheus sees none in a counter that first appears at one.
+        // Register these counters at zero. Alerts fire on an increase, and Prometheus sees none in a counter that first
+        // appears with the value 1.
         startAtZero("refund.requests", "answer", RefusalCode.DAILY_LIMIT_EXCEEDED.word());
         startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_MISSING.word());
         startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_INVALID.word());
@@ -112,7 +113,8 @@ class RefundMetrics implements Consumer<MetricEvent> {
                     .register(registry)
                     .record(moved.sinceAccepted());
         } else if (ReviewReason.NO_RESEND_GUARANTEE.word().equals(moved.reviewReason())) {
-            // Most keys expire during an outage. The policy then detects that, not begin-call.
+            // Most provider keys expire during an outage. The refund then goes to review without a refused send, so
+            // onBeginCall does not count it.
             count("refund.key.expired");
         }
     }

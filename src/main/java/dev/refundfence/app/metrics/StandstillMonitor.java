@@ -22,7 +22,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Looks for {@link Standstills} on a timer. The metrics and the desk's banner show the same last result. Thread-safe. */
+/**
+ * Checks every 15 seconds whether refunds are due but not being sent; see {@link Standstills}. The metrics and the
+ * desk's banner show the same last result. Thread-safe.
+ */
 @Component
 public final class StandstillMonitor {
 

@@ -27,7 +27,8 @@ import org.springframework.web.servlet.HandlerMapping;
  */
 public final class CallerLimits implements HandlerInterceptor {
 
-    // As the controllers spell them. Add a route only if rules 2 and 3 cover all that it reads and writes.
+    // The path patterns that a limited operator may use, exactly as the controllers spell them. Add one only if rules 2
+    // and 3 above cover all that it reads and writes.
     private static final Set<String> ROUTES = Set.of(
             "/desk",
             "/desk/",
@@ -83,7 +84,7 @@ public final class CallerLimits implements HandlerInterceptor {
             "/operator/v1/batches/{id}/resume",
             "/operator/v1/batches/{id}/cancel");
 
-    // The two lists of /desk/many that are about the whole installation.
+    // These two lists of /desk/many hold entries of all callers, so a limited operator may not open them.
     private static final Set<String> SHARED_CAUSES = Set.of("orphans", "events");
 
     /** Whether this thread serves an operator who may not see all callers. */
@@ -91,7 +92,7 @@ public final class CallerLimits implements HandlerInterceptor {
         return callers() != null;
     }
 
-    /** Null for all callers, and before the login. */
+    /** The callers that the present operator may see; null if all, or if nobody is logged in. */
     private static @Nullable Set<String> callers() {
         Authentication operator = SecurityContextHolder.getContext().getAuthentication();
         if (operator == null || operator instanceof AnonymousAuthenticationToken) {

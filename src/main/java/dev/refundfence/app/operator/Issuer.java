@@ -41,7 +41,7 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder a
                 .redirectUri("{baseUrl}" + SingleSignOn.CALLBACK)
                 .build();
         int millis = (int) TIMEOUT.toMillis();
-        // This source limits how often a stranger's unknown key id makes it ask the issuer.
+        // This key source is rate-limited, so tokens with made-up key ids cannot flood the issuer with requests.
         JWKSource<SecurityContext> keys = JWKSourceBuilder.<SecurityContext>create(
                         URI.create(String.valueOf(
                                         registration.getProviderDetails().getJwkSetUri()))

@@ -24,7 +24,7 @@ public record Login(String name, List<String> authorities) {
                 authorities(account.roles(), account.callers().isEmpty() ? null : account.callers()));
     }
 
-    /** {@code callers}: null for all. Without a role there are no authorities. */
+    /** The roles, and an authority for each visible caller. Null {@code callers} means all. Empty without a role. */
     static List<String> authorities(List<String> roles, @Nullable List<String> callers) {
         Stream<String> visible =
                 callers == null ? Stream.of(ALL_CALLERS) : callers.stream().map(caller -> CALLER + caller);

@@ -35,13 +35,16 @@ import org.springframework.security.core.AuthenticationException;
  */
 public final class Logins implements AuthenticationProvider, AutoCloseable {
 
-    /** Failed logins per minute. */
+    /** The most failed logins per minute from one address. */
     static final int PER_ADDRESS = 20;
 
-    /** Failed logins per minute. Does not block an operator who has logged in from the same address before. */
+    /**
+     * The most failed logins per minute for one name. It does not block an operator who has logged in from the same
+     * address before.
+     */
     static final int PER_NAME = 10;
 
-    /** Logins that may wait for the hashing thread. */
+    /** How many logins may wait for the hashing thread. */
     static final int QUEUE = 8;
 
     /** After this time both limits allow one more try. */
@@ -76,7 +79,7 @@ public final class Logins implements AuthenticationProvider, AutoCloseable {
             .expireAfterWrite(Duration.ofHours(12))
             .build();
 
-    /** A limit is reached; the password may be right. */
+    /** The login was not checked, because a limit is reached. The password may be right. */
     public static final class TooManyException extends AuthenticationException {
         private static final long serialVersionUID = 1L;
 
@@ -105,7 +108,8 @@ public final class Logins implements AuthenticationProvider, AutoCloseable {
         String name = typedName.toLowerCase(Locale.ROOT);
         Operator operator = operators.get(name);
         String given = digest(PLAIN + password);
-        // A generated secret cannot be guessed, so it bypasses the limits and its owner cannot be locked out.
+        // A {noop} password is a generated secret and cannot be guessed. So it bypasses the limits, and strangers
+        // cannot lock its owner out.
         if (given.equals(digest(operator == null ? "" : operator.password())) && operator != null) {
             return operator;
         }
@@ -113,7 +117,7 @@ public final class Logins implements AuthenticationProvider, AutoCloseable {
         Bucket byAddress = bucket(network(address), PER_ADDRESS);
         Bucket byName;
         synchronized (this) {
-            // Take the token first, or the comparison would allow unlimited guesses.
+            // Charge the address's limit before comparing with the cache, or the cache would allow unlimited guesses.
             take(byAddress);
             if (given.equals(verified.getIfPresent(login)) && operator != null) {
                 byAddress.addTokens(1);
@@ -146,7 +150,10 @@ public final class Logins implements AuthenticationProvider, AutoCloseable {
         return type == UsernamePasswordAuthenticationToken.class;
     }
 
-    /** Counts a single sign-on as a failed login until {@link #signOnSucceeded}. Returns false if the address's limit is reached. */
+    /**
+     * Counts a single sign-on as a failed login until {@link #signOnSucceeded} undoes that. Returns false if the
+     * address has reached its limit.
+     */
     public boolean beginSignOn(String address) {
         return bucket(network(address), PER_ADDRESS).tryConsume(1);
     }
@@ -174,7 +181,8 @@ public final class Logins implements AuthenticationProvider, AutoCloseable {
         if (bcrypt.test(password, operator.password().substring(BCRYPT.length()))) {
             return true;
         }
-        // Each cost step doubles the work, so these hashes add up to the difference.
+        // Pad the time up to that of the costliest hash. Each cost step doubles the work, so these hashes add up to the
+        // difference.
         for (int cost = cost(operator); cost < highestCost; cost++) {
             dummyHash(password, cost);
         }
@@ -185,7 +193,7 @@ public final class Logins implements AuthenticationProvider, AutoCloseable {
         var unused = bcrypt.test(password, "$2a$" + cost + "$" + ".".repeat(53));
     }
 
-    /** The 12 of <code>{bcrypt}$2y$12$…</code>; zero for a generated secret. */
+    /** The bcrypt cost of the password, such as 12 in <code>{bcrypt}$2y$12$…</code>; zero for a plain secret. */
     private static int cost(Operator operator) {
         return operator.password().startsWith(BCRYPT)
                 ? Integer.parseInt(operator.password().split("\\$", -1)[2])

@@ -39,35 +39,41 @@ public enum OperatorProblem implements ProblemCode {
     PROVIDER_REFUND_ID_MISSING(422, "Provider refund id missing"),
     /** The field {@code provider_refund_id} has more than 255 characters. Give the id alone. */
     PROVIDER_REFUND_ID_TOO_LONG(422, "Provider refund id too long"),
-    /** The field {@code moved_minor} is not positive, or is too large. Give what moved, in minor units. */
+    /**
+     * The field {@code moved_minor} is not positive, or is too large. Give the amount that was paid, in minor units.
+     */
     MOVED_MINOR_INVALID(422, "Moved amount invalid"),
     /**
-     * The facts or the proposal are not what you saw, or there is unread evidence. Look again, and decide on what you
-     * see then.
+     * The refund, payment or proposal has changed since you read it, or has unread evidence. Read it again, and decide
+     * on what you see then.
      */
     REVIEW_CHANGED(409, "Review changed"),
     /**
-     * Whoever proposed it or asked for it is no longer a {@code reviewer}. If it is right, a reviewer must do so again.
+     * The operator who proposed or requested this is no longer a {@code reviewer}. If it is right, a reviewer must
+     * propose or request it again.
      */
     AUTHOR_REMOVED(409, "Author removed"),
 
     /**
-     * The resolution, or the outflow or case that it names, does not fit the facts. Read {@code detail}, which says
-     * what would.
+     * The resolution, or the outflow or case that it names, does not apply in the present state. Read {@code detail},
+     * which says what does.
      */
     NOT_APPLICABLE(409, "Not applicable"),
     /** This resolution cannot be taken for many refunds at once. Decide each refund by itself. */
     NOT_IN_BULK(409, "Not in bulk"),
-    /** An outflow counts for this refund. Book that outflow, or have two operators dismiss it. */
+    /**
+     * Money that has left the payment is attributed to this refund. Book that outflow, or have two operators dismiss
+     * it.
+     */
     OUTFLOW_COUNTS(409, "Outflow counts"),
     /**
-     * Other money may have paid the debt. Wait for its look-up, or decide {@code already_paid} or {@code both_owed}
-     * first.
+     * Other money that left the payment may have paid this customer already. Wait for its look-up, or decide
+     * {@code already_paid} or {@code both_owed} first.
      */
     MAY_BE_PAID(409, "May be paid"),
     /**
-     * A failover may have lost reports about the payment, and no read would show them. Close that gap before a transfer (see
-     * docs/explanation/failover.md).
+     * A failover may have lost webhooks about the payment, and the provider cannot be asked about them. Close the
+     * webhook gap before a bank transfer (see docs/explanation/failover.md).
      */
     WEBHOOK_GAP(409, "Webhook gap"),
     /**
@@ -78,9 +84,9 @@ public enum OperatorProblem implements ProblemCode {
     /** The payment is disputed. A transfer must wait until the dispute is decided. */
     PAYMENT_DISPUTED(409, "Payment disputed"),
     /**
-     * The provider gave no usable account of the payment before a transfer. Try again. If it never will, check there
-     * yourself and use {@code record_transfer}, or {@code confirm_outflow} if the transfer is proposed already. If it
-     * shows nothing as captured, the payment is registered with a wrong id.
+     * The payment must be read at its provider before a bank transfer, and that failed. Try again. If it keeps failing,
+     * check at the provider yourself and use {@code record_transfer}, or {@code confirm_outflow} if the transfer is
+     * proposed already. If the provider shows nothing as captured, the payment is registered with a wrong id.
      */
     PAYMENT_UNREAD(409, "Payment could not be read"),
     /**
@@ -124,23 +130,23 @@ public enum OperatorProblem implements ProblemCode {
      */
     DATABASE_CHANGED(409, "Database changed"),
     /**
-     * The settlement file is malformed, incomplete, or another provider's report. Download it again, and bring it
+     * The settlement file is malformed, incomplete, or another provider's report. Download it again, and upload it
      * unchanged (see docs/how-to/close-the-day.md).
      */
     FILE_REFUSED(422, "File refused"),
     /**
-     * The settlement file seems to be another account's, or cut short. If it is right, bring it again with
+     * The settlement file seems to be another account's, or cut short. If it is right, upload it again with
      * {@code force=true}.
      */
     FILE_DOUBTFUL(422, "File doubtful"),
     /**
-     * The settlement file has no statement yet. Wait until its state is {@code done}, or bring it again if it is
+     * The settlement file has no statement yet. Wait until its state is {@code done}, or upload it again if it is
      * {@code interrupted}.
      */
     FILE_NOT_DONE(409, "File not done"),
     /** No open difference has this {@code digest}. Read the statement again. */
     DIFFERENCE_CHANGED(409, "Difference changed"),
-    /** Other settlement files are being stored. Bring this one again in a minute. */
+    /** Other settlement files are being stored. Upload this one again in a minute. */
     TOO_MANY_FILES(429, "Too many files"),
     /** The issuer of the single sign-on does not answer. Try again. */
     ISSUER_UNAVAILABLE(503, "Issuer unavailable"),
@@ -155,7 +161,7 @@ public enum OperatorProblem implements ProblemCode {
         this.title = title;
     }
 
-    /** The problem for an invalid {@code evidence} or {@code reason} field. */
+    /** The constant named after a field and its error, such as {@code REASON_TOO_LONG} for "reason", "too_long". */
     static OperatorProblem of(String field, String fault) {
         return valueOf((field + "_" + fault).toUpperCase(Locale.ROOT));
     }

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Changes a provider's controls. The caller checks the role. Refusals are thrown as {@link ProblemException}. Thread-safe. */
+/**
+ * Pauses and resumes a provider, sets its rate limit, and adopts the database after a failover. The controller checks
+ * the operator's role. Refusals are thrown as {@link ProblemException}. Thread-safe.
+ */
 public final class ProviderService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProviderService.class);
@@ -64,12 +67,12 @@ public final class ProviderService {
         return changed;
     }
 
-    /** The question that sends to all providers wait for; null if there is none. */
+    /** The open question whether the database was restored from a backup, which stops all sends; null if none. */
     public @Nullable RestoreQuestion restoreQuestion() {
         return database.restoreQuestion();
     }
 
-    /** Answers the {@link #restoreQuestion} that names {@code since} with "no", which resumes every provider that waits for it. */
+    /** Records that the database was not restored since {@code since}, which resumes the providers paused for that. */
     public void confirmNotRestored(Instant since, @Nullable String reason, String operator) {
         try {
             if (!database.confirmNotRestored(
@@ -88,10 +91,11 @@ public final class ProviderService {
         LOG.warn("an operator has said that the database was not restored since {}", since);
     }
 
-    // Begin-call refuses sends on an unadopted database anyway.
+    // Before a resume: adopts the database, or confirms that it was not restored, as the body asks. Without either,
+    // refuses the resume while the database awaits that decision, because no send could begin anyway.
     private void settleServer(ProviderControl before, ControlsBody body, ProviderControl.By by) {
         Instant notRestoredSince = body.answeredQuestion();
-        // Both answers lift pauses too, and cannot be undone.
+        // Check the pause first: an adoption or a confirmation also lifts pauses, and cannot be undone.
         if ((body.adoptsServer() || notRestoredSince != null) && before.hasUnseenPause(body.seen())) {
             throw pauseChanged();
         }
@@ -147,7 +151,8 @@ public final class ProviderService {
                         + " are paused, and repeat their changed_at");
     }
 
-    // A provider that is no longer configured may still be paused, and must remain resumable.
+    // The provider's controls, or a 404. A provider that is no longer configured is found if it has stored controls, so
+    // that its pause can still be lifted.
     public ProviderControl known(String provider) {
         ProviderControl now = controls.of(provider);
         if (providers.find(provider) == null && now.changedBy() == null) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets operators ask for single refunds (docs/how-to/reviews.md). The caller checks the role {@code reviewer}. Can be repeated. Thread-safe.
+ * Lets operators request single refunds (docs/how-to/reviews.md). The controller checks the role {@code reviewer}.
+ * Requests are idempotent. Thread-safe.
  */
 @Component
 public final class RefundRequestService {
@@ -20,7 +21,7 @@ public final class RefundRequestService {
         this.requests = requests;
     }
 
-    /** One refund that an operator asks for, in the name of the caller {@code scope}. {@code reason} is for the approver. */
+    /** One refund that an operator requests on behalf of a caller. The approver reads its {@code reason}. */
     public record Line(
             String scope,
             String operationKey,
@@ -37,7 +38,7 @@ public final class RefundRequestService {
             @Nullable String code,
             @Nullable String detail) {}
 
-    /** Asks for a refund through the callers' intake. It waits for another operator's approval. A dry run stores nothing. */
+    /** Requests the refund, which then waits for another operator's approval. A dry run stores nothing. */
     public LineResult request(Line line, boolean dryRun, String operator) {
         if (!VisibleCallers.include(line.scope())) {
             throw CallerLimits.refusal();

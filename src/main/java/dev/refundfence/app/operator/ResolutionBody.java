@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param evidence What you checked, in at most 500 characters.
  * @param reason Why, in at most 500 characters.
  * @param providerRefundId Only for {@code confirm_succeeded}: the provider's refund that moved the money.
- * @param movedMinor The amount that moved. Only for {@code record_transfer}, for {@code confirm_succeeded} if it is not as
- *     ordered, and for {@code close_dispute} if the dispute was lost.
- * @param movedCurrency Only for {@code confirm_succeeded}: the currency of that amount, if it is not as ordered.
+ * @param movedMinor The amount that moved. Only for {@code record_transfer}, for {@code confirm_succeeded} if it is not
+ *     the requested one, and for {@code close_dispute} if the dispute was lost.
+ * @param movedCurrency Only for {@code confirm_succeeded}: the currency of that amount, if it is not the requested one.
  * @param outflow Only for {@code already_paid}, {@code confirm_outflow} and {@code dismiss_outflow}: the outflow's id.
  * @param caseId Only for {@code accept_difference}: the case's id.
  * @param disputeId Only for {@code close_dispute}: the id of one of the {@code open_disputes}.
@@ -37,7 +37,10 @@ public record ResolutionBody(
         @Nullable Long caseId,
         @Nullable String disputeId) {
 
-    /** In characters: enough for a reference and a sentence, and short enough to discourage pasting secrets. */
+    /**
+     * The limit of evidence and reason, in characters: enough for a reference and a sentence, and short enough to
+     * discourage pasting secrets.
+     */
     static final int MAX_TEXT_LENGTH = 500;
 
     private static final int MAX_ID_LENGTH = 255;
@@ -103,7 +106,7 @@ public record ResolutionBody(
         }
     }
 
-    /** Returns an {@code evidence} or {@code reason}; throws a {@link ProblemException} if it is empty or too long. */
+    /** Returns the value of the field "evidence" or "reason". Throws {@link ProblemException} if empty or too long. */
     public static String text(String field, @Nullable String value) {
         if (value == null || value.isBlank()) {
             throw new ProblemException(OperatorProblem.of(field, "missing"), field + " must not be empty");

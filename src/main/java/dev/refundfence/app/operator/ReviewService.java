@@ -28,7 +28,7 @@ public final class ReviewService {
         this.manner = manner;
     }
 
-    /** This service, for a request that decides many refunds. */
+    /** A copy for a request that decides many refunds at once, in which some resolutions are not allowed. */
     public ReviewService forBulk() {
         return new ReviewService(resolutions, Resolutions.Manner.IN_BULK);
     }
@@ -57,7 +57,7 @@ public final class ReviewService {
         return outcome(resolutions.reject(id, ResolutionBody.text("reason", reason), operator));
     }
 
-    /** Throws a {@link ProblemException} for a refusal. */
+    /** Converts and logs the store's answer. Throws a {@link ProblemException} for a refusal. */
     public static Outcome outcome(ResolutionAnswer answer) {
         Outcome outcome = switch (answer) {
             case ResolutionAnswer.Applied applied -> new Outcome(applied.id(), "applied");

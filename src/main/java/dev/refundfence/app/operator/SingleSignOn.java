@@ -73,7 +73,7 @@ public final class SingleSignOn {
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
     private static final Duration BETWEEN_DISCOVERIES = Duration.ofSeconds(5);
 
-    // In characters.
+    // The most characters of an issuer's error text that are logged or shown.
     private static final int LONGEST_ERROR = 1_000;
 
     private final SsoProperties settings;
@@ -84,11 +84,16 @@ public final class SingleSignOn {
     private volatile @Nullable Issuer issuer;
     private volatile long nextDiscovery = System.nanoTime();
 
-    /** What a session keeps. {@code scopes}: those that were granted. {@code receivedAt}: by this machine's clock. */
+    /**
+     * What a desk session keeps of a login.
+     *
+     * @param scopes the OAuth scopes that were granted
+     * @param receivedAt when the issuer answered, by this machine's clock
+     */
     public record Grant(Claims claims, String refreshToken, Set<String> scopes, Instant receivedAt)
             implements Serializable {
 
-        /** Omits the token. */
+        /** Leaves out the refresh token, so that it cannot reach a log. */
         @Override
         public String toString() {
             return "Grant[" + receivedAt + "]";
@@ -141,7 +146,7 @@ public final class SingleSignOn {
                 .userInfoEndpoint(endpoint -> endpoint.oidcUserService(users));
     }
 
-    /** Reads the issuer's discovery document if that has not been done. */
+    /** The desk's client registration at the issuer. The first call reads the issuer's discovery document. */
     public ClientRegistration registration() {
         return issuer().registration();
     }
@@ -150,7 +155,7 @@ public final class SingleSignOn {
         return issuer().idTokens();
     }
 
-    /** The result of a login that Spring Security has verified. */
+    /** Turns a login that Spring Security has verified into what the session keeps. */
     public Grant grant(OidcUser user, OAuth2AuthorizedClient client) {
         OAuth2RefreshToken refresh = client.getRefreshToken();
         if (refresh == null) {
@@ -181,7 +186,7 @@ public final class SingleSignOn {
     public Grant refresh(Grant old) {
         var tokens = new RestClientRefreshTokenTokenResponseClient();
         tokens.setRestClient(tokenEndpoint);
-        // The request type wants an access token, and does not send it.
+        // Spring's refresh request requires an access token but does not send it, so a dummy will do.
         var unsent = new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, "none", null, null);
         try {
             // Some issuers leave the groups out unless the scopes are named again.
@@ -224,12 +229,12 @@ public final class SingleSignOn {
         return verified;
     }
 
-    /** The sender of a token that {@link #decodeAccessToken} has verified. */
+    /** The operator who sent an access token that {@link #decodeAccessToken} has verified. */
     public Login login(Jwt accessToken) {
         return login(claims(accessToken.getClaims()));
     }
 
-    /** The person, with the roles and callers that no newer token has taken away. There may be none. */
+    /** The operator with these claims, less any role or caller that a newer token of the account lacks. */
     public Login login(Claims claims) {
         List<String> authorities = accounts.rolesStillHeld(claims);
         if (authorities == null) {
@@ -256,7 +261,7 @@ public final class SingleSignOn {
                 && !String.valueOf(token.get("email_verified")).equals("true")) {
             throw loggedRefusal("the token does not say that its e-mail address is verified (email_verified)");
         }
-        // A token from the future would outrank every later one.
+        // A token that is dated in the future would count as the newest, so later tokens could not remove its roles.
         if (!(token.get("sub") instanceof String subject
                 && token.get("iat") instanceof Instant issued
                 && issued.isBefore(Instant.now().plus(CLOCK_SKEW)))) {
@@ -291,7 +296,8 @@ public final class SingleSignOn {
         } catch (BadJwtException e) {
             throw refusal("the token is refused: " + describe(e));
         } catch (JwtException e) {
-            // The keys were read a moment ago, and the token's is not among them.
+            // The key source refuses to reload its keys so soon. So they are fresh, and the token's key is not among
+            // them.
             throw e.getCause() instanceof RateLimitReachedException
                     ? refusal("the token's key is unknown")
                     : unavailable("its keys cannot be read: " + describe(e));
@@ -301,7 +307,7 @@ public final class SingleSignOn {
     private Issuer issuer() {
         Issuer known = issuer;
         if (known == null) {
-            // Strangers can get here, so a failure is not repeated at once.
+            // Anybody can trigger a discovery by starting a login, so a failed one is not retried at once.
             if (System.nanoTime() - nextDiscovery < 0) {
                 throw unavailable();
             }
@@ -316,7 +322,9 @@ public final class SingleSignOn {
         return known;
     }
 
-    /** Includes the issuer's {@code error} and {@code error_description}. A stranger may have written them. */
+    /**
+     * The failure as one bounded line. The issuer's {@code error} and {@code error_description} in it are untrusted.
+     */
     private static String describe(Throwable failure) {
         String text = failure instanceof OAuth2AuthenticationException login
                 ? login.getError().toString()

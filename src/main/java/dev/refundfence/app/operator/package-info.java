@@ -1,4 +1,4 @@
-/** What operators can do, for the desk and the API alike. */
+/** Operators' logins, and the services that the desk and the operator API share. */
 @NullMarked
 package dev.refundfence.app.operator;
 

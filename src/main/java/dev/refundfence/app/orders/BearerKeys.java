@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows a caller by {@code Authorization: Bearer <key>}. A key is long and random, so a fast hash protects it.
+ * Identifies a caller by {@code Authorization: Bearer <key>}. Keys are long and random, so a fast hash is enough.
  *
- * @param scopes by the SHA-256 of each key, in lower-case hex
+ * @param scopes the callers' names by the SHA-256 of their keys, in lower-case hex
  */
 record BearerKeys(Map<String, String> scopes) implements RequestAuthenticator.Keys {
 
@@ -22,7 +22,7 @@ record BearerKeys(Map<String, String> scopes) implements RequestAuthenticator.Ke
     @Override
     public @Nullable String clientOf(HttpServletRequest request) {
         String header = request.getHeader("Authorization");
-        // A signed request may pass a proxy that has a login of its own.
+        // A signed request is checked by its signature. Its Authorization header may be a proxy's own login.
         if (header == null || request.getHeader("Signature") != null) {
             return null;
         }

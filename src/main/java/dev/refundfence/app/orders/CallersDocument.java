@@ -37,7 +37,7 @@ class CallersDocument {
 
     static final String GROUP = "callers";
 
-    // What an event's data lacks.
+    // The fields of a refund in the API that a refund in an event does not have.
     private static final List<String> NOT_IN_EVENTS = List.of(
             "reason",
             "metadata",

@@ -21,7 +21,7 @@ final class ClientAllowance implements ClientLimits {
     private final Map<String, Bucket> buckets;
     private final Bulkhead bulkhead;
 
-    /** {@code perSecond}: by client, more than zero. */
+    /** {@code perSecond}: each caller's limit by its name; more than zero. */
     ClientAllowance(Map<String, Integer> perSecond, Bulkhead bulkhead) {
         this.bulkhead = bulkhead;
         buckets = perSecond.entrySet().stream()

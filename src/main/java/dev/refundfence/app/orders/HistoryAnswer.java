@@ -33,7 +33,7 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
      * @param kind Either {@code "send"}, or {@code "reconcile"} for a look-up.
      * @param claimedAt When the refund was claimed.
      * @param calledAt When the call began.
-     * @param outcome What the call came to.
+     * @param outcome The result of the call.
      * @param endedAt When the claim ended.
      * @param endedAs How the claim ended.
      */
@@ -52,7 +52,7 @@ record HistoryAnswer(List<Transition> transitions, List<Attempt> attempts, List<
      * @param kind Where it came from: {@code "send"}, {@code "lookup"}, {@code "event"} (a webhook) or
      *     {@code "settlement"}.
      * @param attempt The claim whose call brought it.
-     * @param outcome What we read it as.
+     * @param outcome What it means for the refund, in our words.
      * @param providerRefundId The provider's id of the refund that it names.
      * @param statusWord The provider's own word for the status.
      * @param amountMinor The amount that it names.

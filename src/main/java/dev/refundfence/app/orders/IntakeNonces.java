@@ -9,10 +9,13 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.UUID;
 
-/** Nonces of writes go to the database. Those of reads stay in memory, so that a read needs no write (docs/explanation/security.md). Thread-safe. */
+/**
+ * Remembers the nonces of signed requests, to refuse replays. Those of writes go to the database. Those of reads stay
+ * in memory, so that a read needs no write (docs/explanation/security.md). Thread-safe.
+ */
 final class IntakeNonces implements Nonces {
 
-    // Hashed, they take about 15 MB.
+    // This many hashed nonces take about 15 MB.
     private static final int MOST_READS = 100_000;
 
     private final SeenNonces writes;

@@ -5,7 +5,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefusalCode;
 import java.time.Duration;
 
-/** The problem codes specific to the intake, in the order in which they are checked. */
+/** The problem codes of the callers' API, in the order in which they are checked. */
 enum OrderProblem implements ProblemCode {
     /**
      * A bearer key came from another machine without TLS. Use https, and replace that key. Behind a TLS proxy, set
@@ -106,7 +106,7 @@ enum OrderProblem implements ProblemCode {
         this.title = title;
     }
 
-    /** The refusal of a refund or a payment. The codes are the same over HTTP and through Temporal. */
+    /** Turns the store's refusal of a refund or payment into an HTTP problem with the same code. */
     static ProblemException of(RefusalCode code, String message) {
         return new ProblemException(
                 valueOf(code.name()), message, code == RefusalCode.PROVIDER_UNAVAILABLE ? Duration.ofSeconds(1) : null);

@@ -32,7 +32,7 @@ import org.springframework.web.accept.HeaderContentNegotiationStrategy;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Wires the intake and the authentication of its callers. */
+/** Wires the callers' HTTP API: authentication, rate limits and the OpenAPI document. */
 @Configuration(proxyBeanMethods = false)
 @Import({ErrorPage.class, HeaderLimit.class})
 class OrdersConfiguration implements WebMvcConfigurer {
@@ -57,7 +57,7 @@ class OrdersConfiguration implements WebMvcConfigurer {
         Map<String, String> byKey = new HashMap<>();
         properties.clients().forEach((scope, client) -> {
             client.bearerKeyHashes().forEach(hash -> byKey.put(hash, scope));
-            // The secrets were validated at start-up.
+            // The list of validation errors is ignored, because the secrets were validated at start-up.
             secrets.put(scope, ClientSecrets.read("refunds.clients", scope, client.secrets(), new ArrayList<>()));
             perSecond.put(scope, client.requestsPerSecond());
         });

@@ -133,7 +133,8 @@ class PaymentsController {
     /**
      * The body that sets or clears a dispute, and may report one as lost.
      *
-     * @param disputed Your own mark from now on. It does not end a dispute that the provider reports as open.
+     * @param disputed Whether you consider the payment disputed from now on. False does not end a dispute that the
+     *     provider reports as open.
      * @param lostDisputeId The id of a dispute that was lost. Its amount is no longer refundable.
      * @param lostMinor The amount that this dispute took. Without it, the whole payment is lost.
      */
@@ -256,7 +257,7 @@ class PaymentsController {
      * @param currency The currency of all its amounts.
      * @param capturedMinor What was captured.
      * @param reservedMinor The sum of its open refunds.
-     * @param refundedMinor What its succeeded refunds moved, following the provider's newest proof.
+     * @param refundedMinor What its succeeded refunds have paid, as the provider last confirmed it.
      * @param outsideMinor What left other than by this service's refunds (see docs/explanation/outflows.md).
      * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
      * @param refundableMinor What can still be refunded.

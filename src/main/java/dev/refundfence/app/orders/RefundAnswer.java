@@ -21,12 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param paymentId Your id of its payment.
  * @param provider The provider's name.
  * @param amountMinor The amount that was asked for.
- * @param movedMinor What moved, as it was booked. It differs if the provider refunded another amount and an
- *     operator confirmed that.
- * @param movedCurrency The currency of what moved, if it is not the one that was asked for.
+ * @param movedMinor The amount that was paid. It differs from the requested one if the provider refunded another amount
+ *     and an operator confirmed that.
+ * @param movedCurrency The currency that was paid, if it is not the requested one.
  * @param currency The currency that was asked for.
  * @param reason The text of the first request.
- * @param metadata The labels of the first request. Like the reason, they are absent once they have expired or were erased.
+ * @param metadata The labels of the first request. Like the reason, they are absent once they have expired or were
+ *     erased.
  * @param bulk Whether the first request marked it as one of many.
  * @param batchId The batch whose line it is.
  * @param state Where it stands (see docs/reference/state-machine.md).
@@ -35,13 +36,16 @@ import org.jspecify.annotations.Nullable;
  * @param pendingReason Why it waits.
  * @param reviewReason Why it went to review.
  * @param failureCode Why it failed. With {@code paid_another_way} the customer has the money, so do not ask again.
- * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and the old key would only get the old refusal.
+ * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and
+ *     the old key would only get the old refusal.
  * @param providerRefundId The provider's id of the refund.
  * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
  * @param firstSentAt When its first send began.
  * @param nextRunAt When an open refund is due next.
- * @param queuePosition Its place among your single or your bulk refunds that wait for a send to this provider; 1 is next. Counting stops at 10,000. Only the GET of one refund has it.
- * @param expectedSendAt An estimate of when a queued refund is sent, from its place and the provider's rate limit. Other queues or a slow provider make the send later. It is missing while sends are paused.
+ * @param queuePosition Its place among your single or your bulk refunds that wait for a send to this provider; 1 is
+ *     next. Counting stops at 10,000. Only the GET of one refund has it.
+ * @param expectedSendAt An estimate of when a queued refund is sent, from its place and the provider's rate limit.
+ *     Other queues or a slow provider make the send later. It is missing while sends are paused.
  * @param createdAt When it was accepted.
  * @param updatedAt When it last changed.
  * @param closedAt When it ended.
@@ -85,7 +89,7 @@ record RefundAnswer(
         return of(ordered, replayed, null);
     }
 
-    /** The same, with the place of a queued refund; {@code place} is null for any other. */
+    /** As above, with the queue position. {@code place} is null unless the refund is queued. */
     static RefundAnswer of(RefundQueries.Ordered ordered, boolean replayed, QueuePlaces.@Nullable Place place) {
         RefundDetails.Refund refund = ordered.refund();
         boolean closed = RefundState.of(refund.state()).isClosed();

@@ -140,7 +140,10 @@ class RefundsController {
                 : Created.at("/v1/refunds/" + key).body(answer);
     }
 
-    /** Stores the refund, or returns the one already stored under its key. */
+    /**
+     * Stores the refund, or returns the one already stored under its key. To save a commit, it first tries to store the
+     * signature's nonce in the refund's transaction. If that fails, the nonce is stored on its own.
+     */
     private RefundAnswer accept(RefundOrder order, @Nullable RequestNonce nonce) {
         var parsed = RefundOrders.parse(order);
         AcceptAnswer.Accepted withNonce =
@@ -293,7 +296,7 @@ class RefundsController {
         private static final int USUAL_PAGE = 100;
         private static final int LONGEST_PAGE = 500;
 
-        /** Validates the parameters and returns the filter for this caller. */
+        /** Validates the parameters, and returns a filter that selects only this caller's refunds. */
         RefundFilter filter(String scope) {
             RefundState only = read(state, RefundState::of, "state must be one of " + states());
             var ids = new RefundFilter.Ids(
@@ -316,12 +319,12 @@ class RefundsController {
 
         private static @Nullable Instant time(@Nullable String text, String name) {
             String must = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
-            // Instant would also take years that the database cannot compare.
+            // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
             String checked = text(text, given -> given.matches("[12]\\d{3}-.*"), must);
             return read(checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), must);
         }
 
-        /** Null for the first page. */
+        /** The parsed cursor; null for the first page. */
         @Nullable
         PageCursor after() {
             return read(cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");

@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Wires the callers that ask through Temporal or Nexus. They get the same document of a refund as over HTTP. */
+/** Wires the services for callers that use Temporal or Nexus. They get the same JSON of a refund as over HTTP. */
 @Configuration(proxyBeanMethods = false)
 class TemporalCallersConfiguration {
 

@@ -1,4 +1,4 @@
-/** The HTTP intake, where callers register payments and request, read and cancel refunds. */
+/** The callers' HTTP API, which registers payments, and requests, shows and cancels refunds. */
 @NullMarked
 package dev.refundfence.app.orders;
 

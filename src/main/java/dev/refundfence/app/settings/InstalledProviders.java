@@ -47,7 +47,7 @@ public final class InstalledProviders {
         return FORMATS.containsKey(format) && FORMATS.get(format).marksItsEnd();
     }
 
-    /** What is wrong with the jars. */
+    /** The validation errors that loading the plugin jars has found. */
     static List<String> faults() {
         return List.copyOf(FAULTS);
     }
@@ -68,9 +68,11 @@ public final class InstalledProviders {
     }
 
     /**
-     * The folder of the plugins; null if there is none. Their code runs with all our rights, so the working folder is never the default.
+     * The folder of the plugins; null if there is none. Their code runs with all our rights, so the working folder is
+     * never the default.
      *
-     * @param configured the variable's value. An empty one, as a deployment template may leave it, counts as unset
+     * @param configured the value of {@code REFUNDS_PLUGINS}. An empty one, as a deployment template may leave it,
+     *     counts as unset
      * @param jar the application's jar; null if it runs without one
      */
     static @Nullable File folder(@Nullable String configured, @Nullable File jar) {

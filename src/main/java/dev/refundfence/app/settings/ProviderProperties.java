@@ -17,8 +17,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 
 /**
- * The settings under {@code refunds.providers.<name>}. Immutable. The methods other than {@link #faults} need settings
- * without faults.
+ * The settings under {@code refunds.providers.<name>}. Immutable. Call the other methods only if {@link #faults} finds
+ * no error.
  *
  * @param type One of the types in the next table, or one that you have added. The default is the provider's name.
  * @param enabled Whether it is called. A disabled provider needs no other setting.
@@ -75,7 +75,10 @@ public record ProviderProperties(
         return Objects.requireNonNull(InstalledProviders.types().get(type));
     }
 
-    /** What its type gets. Throws an {@link IllegalArgumentException} that begins with the key of an impossible value. */
+    /**
+     * The settings for the provider's adapter, with defaults and overrides applied. For an invalid value, throws an
+     * {@link IllegalArgumentException} whose message begins with the key.
+     */
     public ProviderSettings settings() {
         URI address = baseUrl == null ? installedType().address() : baseUrl;
         if (address == null) {
@@ -93,14 +96,14 @@ public record ProviderProperties(
         return new ProviderSettings(address, account, agreed, webhookSecrets, values);
     }
 
-    /** The report that it takes besides the plain form. */
+    /** The format of the provider's own settlement files; our plain format if it has none. */
     public ReportFormat report() {
         Map<String, ReportFormat> formats = InstalledProviders.formats();
         return Objects.requireNonNull(formats.getOrDefault(
                 settlementFormat == null ? type : settlementFormat, formats.get(PlainReport.NAME)));
     }
 
-    /** Each begins with its key below the provider's name. */
+    /** The validation errors. Each begins with a key relative to {@code refunds.providers.<name>}. */
     List<String> faults() {
         if (!InstalledProviders.types().containsKey(type)) {
             return List.of("type must be one of " + InstalledProviders.types().keySet()

@@ -26,18 +26,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param lease How long a claim holds a refund before another worker may take it over. It is longer for a provider
  *     whose time-outs need that: its longest look-up, or its read and its send, plus 5s.
- * @param sweepEvery The pause after each pass of the sweep, which lifts left-over holds, follows up top-ups, matches early evidence,
- *     and erases expired text.
+ * @param sweepEvery The pause after each pass of the sweep, which lifts left-over holds, follows up top-ups, matches
+ *     early evidence, and erases expired text.
  * @param admissionTimeout How long a refund that the dispatcher has admitted waits for its claim. Then it is admitted
- *     again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task time-out of 10s.
- *     Lost runs of reviews are looked for at this interval too.
- * @param retention How long text that may be personal is kept: reasons, metadata, providers' replies, operators' notes and the lines of
- *     uploaded files (see docs/how-to/retention.md). Give all instances the same value.
+ *     again, and a stuck workflow run is replaced. Keep it above Temporal's workflow task time-out of 10s. Refunds in
+ *     review that have lost their workflow run are looked for at this interval too.
+ * @param retention How long text that may be personal is kept: reasons, metadata, providers' replies, operators' notes
+ *     and the lines of uploaded files (see docs/how-to/retention.md). Give all instances the same value.
  * @param db the database
- * @param clients the callers that may request refunds, over HTTP or through Temporal, by scope
+ * @param clients the callers that may request refunds, over HTTP or through Temporal, by name
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
- * @param allowUnsignedOrders Whether orders through Temporal need no signature. Set it only if you trust every user of
- *     the namespace (see docs/explanation/security.md).
+ * @param allowUnsignedOrders Whether refund requests through Temporal need no signature. Set it only if you trust every
+ *     user of the namespace (see docs/explanation/security.md).
  * @param providers the providers by name
  * @param desk the pages under {@code /desk}
  * @param operators the accounts that have a password
@@ -81,7 +81,7 @@ public record RefundsProperties(
     private static final String LONGER = "must be longer than zero, for example 30s";
     private static final String RETENTION = "must be 1d to 36500d";
 
-    /** Gives each provider the defaults that follow from its name. */
+    /** Defaults each provider's {@code type} to its name. */
     public RefundsProperties {
         providers = new LinkedHashMap<>(providers);
         providers.replaceAll((name, provider) -> provider.named(name));
@@ -149,7 +149,7 @@ public record RefundsProperties(
             return url != null && url.matches("jdbc:mysql://[^/]*/[^?]+(\\?.*)?") && !hasSeveralHosts(url);
         }
 
-        // A comma between brackets separates the settings of one host.
+        // Commas separate hosts, except in parentheses, where they separate the settings of one host.
         private static boolean hasSeveralHosts(String url) {
             return url.split("/", -1)[2]
                             .replaceAll("\\([^)]*\\)", "")
@@ -177,7 +177,7 @@ public record RefundsProperties(
     }
 
     /**
-     * One caller of the intake.
+     * One service that may request refunds.
      *
      * @param secrets Required. The secret that the caller signs with (see docs/reference/signed-requests.md), or two
      *     during a rotation. Each has at least 32 bytes: {@code openssl rand -hex 32}.
@@ -257,8 +257,9 @@ public record RefundsProperties(
      *     12}), or {@code {noop}} and a random secret of at least 32 characters.
      * @param roles Required. A {@code viewer} reads, a {@code reviewer} proposes, and an {@code approver} approves the
      *     proposals of others (see docs/how-to/reviews.md).
-     * @param person Whose account it is; by default its name. Actions are recorded under this, and two accounts of one
-     *     person are never four eyes. With single sign-on, each reviewer and approver needs it.
+     * @param person Whose account it is; by default its name. Actions are recorded under this, and one account cannot
+     *     approve what another account of the same person has proposed. With single sign-on, each reviewer and approver
+     *     needs it.
      * @param callers The only callers whose refunds, payments and batches this account may see and change. By default,
      *     all.
      */
@@ -277,7 +278,7 @@ public record RefundsProperties(
 
             @DefaultValue List<String> callers) {
 
-        /** Two names must fit into one column. */
+        /** At most 57 characters, so that a proposer's and an approver's name fit into one column together. */
         public static final String NAME = "[A-Za-z0-9._@+'-]{1,57}";
 
         public static final String NAME_RULE = "must be 1 to 57 characters of A-Z a-z 0-9 . _ @ + ' -";
@@ -317,12 +318,12 @@ public record RefundsProperties(
     /**
      * Which of callers' refunds an operator must approve before they are sent.
      *
-     * @param above How many minor units of one payment are refunded without an operator's approval. Without any, no
-     *     caller's refund needs one. Once one is set, the other currencies have zero.
+     * @param above How many minor units of one payment are refunded without an operator's approval. If no currency is
+     *     set, no caller's refund needs an approval. Once one is set, every refund in an unlisted currency needs one.
      */
     public record Approval(@DefaultValue Map<String, Long> above) {
 
-        /** Converts currencies to upper case, as {@link Client} does. */
+        /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public Approval {
             above = byCurrency(above);
         }

@@ -49,7 +49,9 @@ public final class SettingsCheck implements BindHandler {
         return check.faults;
     }
 
-    /** One provider's settings, without the others. Throws an {@link IllegalArgumentException} that lists its faults. */
+    /**
+     * Binds and validates one provider's settings. Throws an {@link IllegalArgumentException} that lists all errors.
+     */
     public static ProviderProperties provider(Binder settings, String name) {
         SettingsCheck check = new SettingsCheck();
         ProviderProperties bound = settings.bind(
@@ -69,7 +71,10 @@ public final class SettingsCheck implements BindHandler {
         return bound.named(name);
     }
 
-    /** A secret with a line break would start the application, and then match no signature. Text of several lines, such as a certificate, may end with one. */
+    /**
+     * Refuses a one-line value that ends with a line break, as {@code echo} writes it. Such a secret would let the
+     * application start, and then match no signature. A value of several lines, such as a certificate, is allowed.
+     */
     @Override
     public Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
         if (result instanceof String text && text.matches(".*\\R+")) {

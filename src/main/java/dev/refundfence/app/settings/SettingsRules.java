@@ -16,7 +16,10 @@ import java.util.Set;
 import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 
-/** Validates {@link RefundsProperties}: by its annotations, and by the rules that none can express. One start reports all errors together. */
+/**
+ * Validates {@link RefundsProperties} by its annotations, and by the rules that annotations cannot express. It collects
+ * all errors, so that one failed start reports them together.
+ */
 final class SettingsRules {
 
     private SettingsRules() {}
@@ -77,7 +80,7 @@ final class SettingsRules {
         return List.copyOf(faults);
     }
 
-    /** Such as {@code refunds.clients.shop.requests-per-second must be …}, without the value, which may be a secret. */
+    /** The error text, such as {@code refunds.lease must be …}. It omits the value, which may be a secret. */
     private static String fault(ConstraintViolation<?> violation) {
         StringBuilder key = new StringBuilder("refunds");
         violation.getPropertyPath().forEach(node -> {

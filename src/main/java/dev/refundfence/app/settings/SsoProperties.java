@@ -21,7 +21,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param clientId Required with an issuer. The desk's id there.
  * @param clientSecret Required with an issuer. The desk's secret there. Changing it ends the sessions of the single
  *     sign-on.
- * @param scopes What the desk asks for. They must bring both claims and a refresh token.
+ * @param scopes The OAuth scopes that the desk asks for. With them, the issuer must send the person claim, the groups
+ *     claim and a refresh token.
  * @param authorizationParameters Further parameters of the authorization request, each as {@code name=value}, such as
  *     {@code access_type=offline}.
  * @param personClaim Required with an issuer. The claim that is the same in all accounts of one person, and that nobody
@@ -29,8 +30,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param groupsClaim The claim that lists an account's groups. It must not be nested in another.
  * @param roles The groups that have the role {@code viewer}, {@code reviewer} or {@code approver}. With an issuer, at
  *     least one is required.
- * @param callers The groups that may see this caller's refunds. Once this or {@code all-callers} is set, an account sees
- *     only the callers that its groups give it.
+ * @param callers The groups that may see this caller's refunds. Once this or {@code all-callers} is set, an account
+ *     sees only the callers that its groups give it.
  * @param allCallers The groups that may see every caller, and the pages about the whole installation.
  * @param audience The audience that an access token for the operator API must name. It must differ from the desk's id.
  *     Without it, no token is accepted.

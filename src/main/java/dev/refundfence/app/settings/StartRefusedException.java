@@ -19,7 +19,6 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
     private static final int WRONG_USE = 2;
     public static final int SERVICE_MISSING = 3;
 
-    /** The exit status of the process. */
     private final int exitCode;
 
     private StartRefusedException(int exitCode, String message, @Nullable Throwable cause) {

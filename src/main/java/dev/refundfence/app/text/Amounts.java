@@ -6,7 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an amount as {@link Money#typed} does, except in TWD: in Taiwan a comma only separates thousands, and a keyboard may type full-width digits. */
+/**
+ * Parses an amount that a person has typed. It follows {@link Money#typed}, except for TWD: in Taiwan a comma only
+ * separates thousands, and a keyboard may type full-width digits.
+ */
 public final class Amounts {
 
     private static final Pattern IN_TAIWAN =
@@ -19,7 +22,7 @@ public final class Amounts {
         String plain = text;
         if (currency.equals("TWD")) {
             Matcher typed = IN_TAIWAN.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC));
-            // Normalising would make a digit of a superscript too.
+            // Refuse superscripts and the like, which normalising turns into digits: 5² would become 52.
             plain = typed.matches()
                             && text.chars().noneMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)
                     ? typed.group(1).replace(",", "")

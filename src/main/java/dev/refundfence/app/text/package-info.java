@@ -1,4 +1,4 @@
-/** Formats text for a terminal. */
+/** Text for and from people: tables for a terminal, and typed amounts. */
 @NullMarked
 package dev.refundfence.app.text;
 

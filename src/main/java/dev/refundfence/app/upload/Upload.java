@@ -18,8 +18,8 @@ import java.util.HexFormat;
 import org.springframework.util.StreamUtils;
 
 /**
- * The bytes of a file on disk, to be read more than once. Files hold customers' names, so the copy is readable only by
- * its owner, and on Unix has no name that could outlive the process. Not thread-safe.
+ * A temporary copy of an uploaded file, which can be read more than once. Files hold customers' names, so only the
+ * owner can read the copy. On Unix it is unlinked at once, and so cannot outlive the process. Not thread-safe.
  */
 public final class Upload implements Closeable {
 
@@ -35,7 +35,10 @@ public final class Upload implements Closeable {
                 StandardOpenOption.DELETE_ON_CLOSE);
     }
 
-    /** Copies the stream to its end, and returns its SHA-256 in hexadecimal digits. {@code mostBytes}: a multiple of 1 MiB. */
+    /**
+     * Copies the stream to disk, and returns its SHA-256 in hex. Throws a {@link ProblemException} if the stream breaks
+     * off or exceeds {@code mostBytes}, which must be a multiple of 1 MiB.
+     */
     public String receive(InputStream bytes, long mostBytes) throws IOException {
         MessageDigest digest = Sha256.newDigest();
         OutputStream into = Channels.newOutputStream(copy);
@@ -52,7 +55,7 @@ public final class Upload implements Closeable {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** Reads from the first row. Throws {@link IllegalArgumentException} if that cannot be read. */
+    /** Opens the copy as CSV from its start. Throws {@link IllegalArgumentException} if the header is unreadable. */
     public CsvFile csv() throws IOException {
         return new CsvFile(TextFiles.open(StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)))));
     }

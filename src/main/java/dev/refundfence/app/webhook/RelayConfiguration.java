@@ -17,7 +17,10 @@ import java.util.List;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Runs a relay for each caller that has a receiver, in every instance. The others are sent nothing, but old events are still pruned. */
+/**
+ * Delivers outgoing events: every instance runs one relay for each caller that has a receiver. Other callers are sent
+ * nothing, but their old events are still pruned.
+ */
 @Configuration(proxyBeanMethods = false)
 class RelayConfiguration {
 

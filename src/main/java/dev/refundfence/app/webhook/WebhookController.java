@@ -41,16 +41,16 @@ class WebhookController {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookController.class);
 
-    // By provider. One without webhook secrets has none.
+    // By provider name. A provider without webhook secrets has no endpoint.
     private final Map<String, Endpoint> endpoints = new HashMap<>();
     private final Set<String> providerNames;
     private final EvidenceInbox inbox;
     private final Bulkhead bulkhead;
 
-    /** {@code origin}: the provider and account that its evidence is stored under. */
+    /** One provider's webhook reader, with the provider and account under which its evidence is stored. */
     private record Endpoint(Origin origin, WebhookReader reader) {}
 
-    /** What only a webhook can be answered. */
+    /** The problem codes that only webhooks get. */
     private enum WebhookProblem implements ProblemCode {
         /**
          * The webhook's signature cannot be checked just now. The provider should repeat it later; our log says why.
@@ -130,7 +130,7 @@ class WebhookController {
                 provider);
     }
 
-    /** Only a sender that has authenticated itself is told the cause. */
+    /** The response to a rejected webhook. Only a sender that has authenticated itself is told the cause. */
     private static ProblemException problem(String provider, WebhookMessage.Rejected rejected) {
         return switch (rejected) {
             case WebhookMessage.Forged forged ->
@@ -168,7 +168,8 @@ class WebhookController {
     private void store(Endpoint endpoint, ProviderEvent event) {
         String provider = endpoint.origin().provider();
         switch (inbox.store(endpoint.origin(), event)) {
-            // Normal: such a webhook often arrives before the reply that contains the id.
+            // This is normal: a webhook that names only the provider's refund id often arrives before the reply to our
+            // send tells us that id.
             case InboxAnswer.Unmatched stored
             when event.onlyNamesItsRefund() ->
                 LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());

@@ -1,4 +1,4 @@
-/** Receives providers' webhooks and stores them as evidence, and delivers our own from the outbox. */
+/** Receives providers' webhooks and stores them as evidence, and delivers our own events to callers. */
 @NullMarked
 package dev.refundfence.app.webhook;
 

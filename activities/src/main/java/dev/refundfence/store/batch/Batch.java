@@ -13,13 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param scope the caller whose refunds these are
  * @param name the file's name; untrusted text
  * @param uploadedBy the operator who uploaded it; null if its caller did
- * @param header the cells of the file's first row, and {@code format}, as the upload gave them
+ * @param header the cells of the file's first row
+ * @param format the file's column separator
  * @param pause null unless the batch is paused
- * @param note why the batch is paused or cancelled, or its check waits; null otherwise. It may quote a person, so keep it out of logs
+ * @param note why the batch is paused or cancelled, or why its check is waiting; null otherwise. It may quote a person,
+ *     so keep it out of logs
  * @param lines how many lines the file has, without its header
- * @param checkedLines how many of those have been checked, and {@code acceptedLines} how many the acceptance has passed
- * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked
- * @param digest what an approval or a start must repeat; null until the batch is checked
+ * @param checkedLines how many lines have been checked
+ * @param acceptedLines how many lines have been turned into refunds, or skipped as not payable
+ * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is
+ *     checked
+ * @param digest a hash of the file and its sums, which the request to start must quote; null until the batch is checked
  * @param approvedBy null until the approval, and if its caller has started it
  * @param changedBy who made the last change of state: an operator, {@code caller SCOPE}, or the application
  * @param endedAt null while a line is open. A cancelled batch ends when the refunds that were already sent have ended
@@ -45,35 +49,38 @@ public record Batch(
         String changedBy,
         Instant changedAt,
         @Nullable Instant endedAt) {
-    /** The states of a batch, with what ends each. A cancel ends every state before {@code FINISHED}. */
+    /** The states of a batch, in their usual order. A batch can be cancelled from its check until it has finished. */
     public enum State implements Worded {
         /** Lines are being stored. No list shows the batch yet. */
         UPLOADING,
-        /** The runner checks the lines. Nothing is registered or reserved. */
+        /** The lines are checked in the background. No payment is registered yet, and no amount is reserved. */
         CHECKING,
-        /** The preview is complete. Ended by the approval, or by the caller's start. */
+        /** All lines are checked. The batch waits until an operator approves it, or its caller starts it. */
         CHECKED,
-        /** Lines are accepted and sent. Ended by a pause, or when the last refund has ended. */
+        /** Lines are turned into refunds and sent, until the batch is paused or its last refund has ended. */
         RUNNING,
-        /** See {@link Pause}. */
+        /** The batch is stopped for one of the reasons in {@link Pause}. */
         PAUSED,
-        /** Every line has an outcome, which need not be a payment. */
+        /** Every line has a final outcome: paid, failed, refused or skipped. */
         FINISHED,
         /** No further refund is sent. Those that were already sent go on to their end. */
         CANCELLED
     }
 
-    /** Why a batch is paused, with what ends the pause besides a resume. */
+    /** Why a batch is paused. A resume ends any pause, and some pauses also end by themselves. */
     public enum Pause implements Worded {
         /** An operator paused it, and only an operator can resume it. */
         OPERATOR,
         /** Its caller paused it. */
         CALLER,
-        /** Its first refunds failed for the same cause, which the note names. */
+        /** Six of its first ten refunds failed, or went to review, for the same cause. The note names it. */
         FAILING_ALIKE,
-        /** The balance at the provider that the note names ran out. Ends when an operator reports the top-up. */
+        /** The merchant's balance ran out at the provider that the note names. A reported top-up resumes it. */
         LOW_BALANCE,
-        /** The next line would exceed the caller's daily limit. Accepted lines are still sent. Ends when the line fits. */
+        /**
+         * The next line would exceed the caller's daily limit. Refunds that were already accepted are still sent, and
+         * the batch resumes by itself when that line fits.
+         */
         DAILY_LIMIT,
         /** The database has lost commits, perhaps a pause or a cancel of this batch. Only an operator can resume it. */
         FAILOVER

@@ -26,18 +26,19 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the checked lines of a started batch into refunds, a chunk at a time. The refunds are committed with the cursor, under the lock of
- * the batch's row. So a line is accepted once, and none after a pause or a cancel has been committed. Thread-safe.
+ * Turns the checked lines of a started batch into refunds, a chunk at a time. Each chunk's refunds are committed
+ * together with the cursor {@code batches.accepted_lines}, under the lock of the batch's row. So no line is accepted
+ * twice, or after a pause. Thread-safe.
  */
 record BatchAcceptance(Transactions transactions, RefundIntake intake) {
-    // A single refund of one of these payments waits for the chunk's commit: about a tenth of a second.
+    // A chunk locks all its payments. Other refunds of them wait for its commit: about a tenth of a second.
     private static final int CHUNK = 200;
 
     /**
-     * Returns whether the cursor has moved.
+     * Accepts the next chunk of lines. Returns whether {@code accepted_lines} has advanced.
      *
-     * @param batch the row as it was read without a lock
-     * @param mayHaveRun see {@link BatchRows#mayHaveRunUnrecorded}
+     * @param batch the batch's row, read without a lock
+     * @param mayHaveRun whether a failover may have lost an earlier acceptance and send of these lines
      */
     boolean acceptChunk(BatchesRecord batch, boolean mayHaveRun) {
         List<CheckedLine> lines = transactions.read(sql -> readChunk(sql, batch));
@@ -91,7 +92,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     }
 
     private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {
-        // At the daily limit, one line shows whether there is room again.
+        // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
         int limit = BatchRows.pause(batch) == Batch.Pause.DAILY_LIMIT ? 1 : CHUNK;
         List<CheckedLine> lines = CheckedLine.page(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
         int end = 0;
@@ -108,8 +109,9 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     }
 
     /**
-     * Marks the payments of a caller's unpaid lines as having had a refused request, as a single request does. Somebody may now pay that
-     * customer in another way while the caller asks again. A key that names an operator's unpaid refund counts as refused too.
+     * Records on each refused line's payment that a request was refused, as the API does for a single request. Somebody
+     * may now pay that customer in another way while the caller asks again. A line also counts as refused if its key
+     * belongs to an unpaid refund that an operator has requested.
      */
     private void noteRefusals(String scope, List<CheckedLine> lines) {
         List<String> knownKeys = lines.stream()
@@ -148,7 +150,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
         return new RefundIntake.BatchRequest(request, CheckedLine.at(checked), checked.getNewestChecked());
     }
 
-    /** Changes the verdict of a line that has not become a refund of the batch. {@code unregistered}: why its payment was refused. */
+    /**
+     * Stores why a line has not become a new refund: its key is known already, or it was refused.
+     *
+     * @param unregistered why the line's payment could not be registered; null if there was no such refusal
+     */
     private static void record(
             DSLContext sql,
             BatchVerdictsRecord checked,
@@ -176,7 +182,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 .execute();
     }
 
-    /** Writes the row, paused if the limit is met and running if it no longer is. */
+    /** Saves the row. Pauses the batch if a line has hit the daily limit, and ends that pause if none has. */
     private static void followDailyLimit(DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
         if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {
             BatchRows.enterPause(sql, row, Batch.Pause.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);

@@ -40,11 +40,12 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one chunk of a batch's lines. It registers, reserves and locks nothing but the batch's row, so a wrong file leaves nothing that
- * would block the corrected one. The verdicts are committed with the cursor, and only if no other instance has moved that cursor meanwhile.
+ * Checks one chunk of a batch's lines. It registers no payment and reserves no amount, so a wrong file leaves nothing
+ * that would block the corrected one. The verdicts are committed together with the cursor
+ * {@code batches.checked_lines}, and only if no other instance has moved that cursor meanwhile.
  *
- * <p>For example, 100.00 were captured, and three lines ask for 30.00, for all that is left, and for 5.00. The second line is resolved to
- * 70.00, and the third is refused. Used for one chunk, by one thread.
+ * <p>For example, 100.00 were captured, and three lines ask for 30.00, for all that is left, and for 5.00. The second
+ * line is resolved to 70.00, and the third is refused. Used for one chunk, by one thread.
  */
 final class BatchCheck {
     private static final int CHUNK = 500;
@@ -76,7 +77,7 @@ final class BatchCheck {
                         totals.put(List.of(total.provider(), total.amount().currency()), total));
     }
 
-    /** Returns whether any line was checked; none is while its provider must be asked and does not answer. */
+    /** Returns whether any line was checked. None is while the next line needs a provider that does not answer. */
     boolean checkChunk() {
         List<BatchLinesRecord> lines = transactions.read(this::readChunk);
         Map<Integer, BatchLine.Request> requests = lines.stream()
@@ -159,7 +160,7 @@ final class BatchCheck {
         }
     }
 
-    /** Empty after a refusal, which the verdict then has. */
+    /** The payment in {@code answer}. For a refusal, marks {@code verdict} as refused and returns empty. */
     private static Optional<StoredPayment> answered(RegisterAnswer answer, BatchVerdictsRecord verdict) {
         return switch (answer) {
             case RegisterAnswer.Registered(StoredPayment payment) -> Optional.of(payment);
@@ -217,7 +218,7 @@ final class BatchCheck {
         }
     }
 
-    /** Null after a refusal, which the verdict then has. */
+    /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as refused and returns null. */
     private @Nullable Long allThatIsLeft(Entry payment, BatchVerdictsRecord verdict) {
         if (payment.books == null) {
             Optional<StoredPayment> shown = answered(providers.readBalance(Balances.payment(payment.row)), verdict);

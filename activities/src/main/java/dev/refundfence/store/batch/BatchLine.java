@@ -19,10 +19,10 @@ public sealed interface BatchLine {
     record Parsed(long number, List<String> cells, Request request) implements BatchLine {}
 
     /**
-     * A line that cannot be read. Only this line is refused.
+     * A line with a validation error. Only this line is refused, not its file.
      *
      * @param key null unless the key itself is valid. Another line with the same key is refused too
-     * @param code a stable word of at most 32 characters, by which the desk translates the fault
+     * @param code a stable word of at most 32 characters, by which the desk translates the error
      * @param message names the column and the fix
      */
     record Faulty(long number, List<String> cells, @Nullable OperationKey key, String code, String message)
@@ -31,10 +31,11 @@ public sealed interface BatchLine {
     /**
      * What a line asks for.
      *
-     * @param paymentId the caller's id of the payment; for a carried payment without one, the provider's id
+     * @param paymentId the caller's id of the payment; the provider's id if the line gives only that
      * @param amountMinor null for all that is left of the payment
      * @param currency upper-case ISO 4217 code; may be null only without an amount
-     * @param payment the payment with this {@code paymentId}, without earlier refunds; null if the line does not carry it
+     * @param payment the payment to register under {@code paymentId}; null if the line has no provider columns, so that
+     *     its payment must be registered already
      * @param reason at most 500 characters; null if none
      */
     record Request(

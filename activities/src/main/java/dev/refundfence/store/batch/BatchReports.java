@@ -39,8 +39,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a batch will do and has done, without a lock. Counts come from indexes alone, and lines come a page at a time. Each method
- * takes the id of a batch that {@link Batches#find} has found. Times are the database's, in UTC. Thread-safe.
+ * Reads a batch's preview, progress and line results. It takes no locks, counts from indexes alone, and reads lines a
+ * page at a time. Each method takes the id of an existing batch. Times are the database's, in UTC. Thread-safe.
  */
 public record BatchReports(Transactions transactions, DailyLimits limits) {
     private static final int PAGE = 1_000;
@@ -92,13 +92,13 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             Instant now,
             @Nullable Instant expectedEnd) {}
 
-    /** {@code cause}: the refunds' {@code waits_for}, such as {@code review_insufficient_balance}; see {@link WaitingRefunds}. */
+    /** How many lines wait for one cause, such as {@code review_insufficient_balance}; see {@link WaitingRefunds}. */
     public record Group(String cause, int lines) {}
 
-    /** How many of the batch's refunds had been paid by that time, and how many had ended in another way. */
+    /** One point of the progress chart: how many refunds were paid by then, and how many had ended unpaid. */
     public record Point(Instant at, int paid, int unpaid) {}
 
-    /** What the approver must see. */
+    /** What the batch would pay, for the person or caller who decides whether to start it. */
     public Preview preview(long id) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
@@ -121,7 +121,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return after;
     }
 
-    /** The batch's lines by outcome. */
+    /** Counts the batch's lines by outcome, and estimates when it will end. */
     public Progress progress(long id) {
         return transactions.read(sql -> progress(sql, row(sql, id)));
     }
@@ -153,8 +153,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return new Progress(Batch.of(row), lines, needsPerson, now, moves ? expectedEnd(sql, row, waiting, now) : null);
     }
 
-    // The pace of the first few results, or of the first seconds after a pause, says little, so the rate limit stands
-    // in for it.
+    // Extrapolates the last minute's pace. Ten or fewer results are too few for that, so the provider's rate limit is
+    // used instead, as just after a start or a resume.
     private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting, Instant now) {
         Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(RATE_WINDOW)));
         int ended = sql.fetchCount(
@@ -166,7 +166,10 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return now.plus(each.multipliedBy(waiting));
     }
 
-    /** At most {@code steps} + 1 evenly spaced points from the batch's start until now or its end; empty before the start. */
+    /**
+     * The progress chart: {@code steps} + 1 evenly spaced points from the batch's start until now, or until its end.
+     * Empty before the start.
+     */
     public List<Point> series(long id, int steps) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
@@ -201,9 +204,9 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     /**
-     * The ids of the batches that wait for the {@link BatchRunner}, and that no runner has moved since that time. The cause may be a step
-     * that keeps failing, a dead thread, or a provider that the check must ask. A batch that waits for a person or for its refunds is not
-     * stuck.
+     * The ids of the batches that have background work left, but that no {@link BatchRunner} has advanced since that
+     * time. The cause may be a step that keeps failing, a dead thread, or a provider that does not answer the check. A
+     * batch that waits for a person or for its refunds is not stuck.
      */
     public static List<Long> stuck(DSLContext sql, Instant since) {
         return sql
@@ -227,7 +230,9 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                         closed(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
     }
 
-    /** The keys of at most {@code limit} refunds of a {@link Group}, the oldest first, so that they can be decided together. */
+    /**
+     * The keys of the batch's oldest open refunds that wait for {@code cause}, so that they can be decided together.
+     */
     public List<RefundKey> refundsOf(long id, String cause, int limit) {
         return transactions.read(sql -> sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .where(REFUND_JOBS.BATCH_ID.eq(id), REFUND_JOBS.BATCH_STATUS.eq(cause), REFUND_JOBS.CLOSED_AT.isNull())
@@ -307,7 +312,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 refund == null ? null : refund.getProviderRefundId());
     }
 
-    /** An erased line keeps its columns, and of their values only the operation key. */
+    /** The line's uploaded cells. After its personal content was erased, all but the operation key are empty. */
     private static List<String> cells(BatchesRecord batch, CheckedLine line) {
         if (line.uploaded().getContentSince() != null) {
             return List.of(BatchRows.parse(line.uploaded().getCells(), String[].class));
@@ -342,7 +347,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return lines;
     }
 
-    // Providers are served side by side.
+    // The least time that sending takes. Providers are served in parallel, so the slowest one decides.
     private static Duration duration(BatchesRecord row) {
         double seconds = BatchRows.totals(row).stream()
                 .collect(Collectors.toMap(Total::provider, Total::seconds, Double::sum))

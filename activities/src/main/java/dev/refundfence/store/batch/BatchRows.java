@@ -13,9 +13,9 @@ import java.util.List;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes a row of {@code batches}, in the caller's transaction. */
+/** Reads and changes a row of {@code batches}, within a transaction that is already open. */
 final class BatchRows {
-    /** How many refunds of a batch are sent before their results decide whether the others follow. */
+    /** The size of the trial: this many refunds are sent first, and the rest follow unless most of these fail. */
     static final int TRIAL_LINES = 10;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -23,7 +23,7 @@ final class BatchRows {
 
     private BatchRows() {}
 
-    /** Null if there is no such batch. No transaction that holds a payment may wait for this lock. */
+    /** Locks the batch's row; null if there is none. Lock it before any payment, to avoid deadlocks. */
     static @Nullable BatchesRecord lock(DSLContext sql, long id) {
         return sql.selectFrom(BATCHES).where(BATCHES.ID.eq(id)).forUpdate().fetchOne();
     }
@@ -36,12 +36,12 @@ final class BatchRows {
         return row.getPause() == null ? null : Worded.parse(Batch.Pause.class, row.getPause());
     }
 
-    /** Whether its refunds may be sent. */
+    /** Whether the batch's refunds may be sent. The daily limit stops only the acceptance of further lines. */
     static boolean sends(BatchesRecord row) {
         return state(row) == Batch.State.RUNNING || pause(row) == Batch.Pause.DAILY_LIMIT;
     }
 
-    /** Whether the runner has yet to accept lines, or after a cancel to cancel lines. */
+    /** Whether some lines still have to be turned into refunds or, in a cancelled batch, to be cancelled. */
     static boolean hasLinesLeft(BatchesRecord row) {
         int passed = state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
         return passed < row.getLineCount();
@@ -64,7 +64,7 @@ final class BatchRows {
         enter(sql, row, Batch.State.PAUSED, actor, note);
     }
 
-    /** Cuts a text to the length of a note, a fault or a message. */
+    /** Cuts a text to the 500 characters that the columns for notes and error messages hold. */
     static @Nullable String bounded(@Nullable String text) {
         return Bounded.orNull(text, TEXT_LENGTH);
     }

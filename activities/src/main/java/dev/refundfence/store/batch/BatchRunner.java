@@ -23,9 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does the background work of all open batches, one bounded step of each in turn (docs/explanation/batches.md). It remembers nothing
- * between steps, and each step is fenced by a cursor in the batch's row. So a process may die at any point, and any number may run at
- * once. A step that fails is repeated by every runner, and {@link BatchReports#stuck} reports the batch meanwhile. Thread-safe.
+ * Does the background work of all open batches, one bounded step of each in turn (docs/explanation/batches.md). It
+ * remembers nothing between steps. A step commits only if the batch's line cursor is still the one that it has read. So
+ * a process may die at any point, and any number may run at once. A failed step is retried, and
+ * {@link BatchReports#stuck} reports a batch whose steps keep failing. Thread-safe.
  */
 public final class BatchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
@@ -37,7 +38,10 @@ public final class BatchRunner {
     private final Duration lease;
     private final String name = UUID.randomUUID().toString();
 
-    /** {@code lease}: how long other runners leave a batch to the runner that has last moved it, which spares them duplicate work. */
+    /**
+     * Creates a runner. Other runners leave a batch alone for {@code lease} after this one has advanced it, which only
+     * avoids duplicate work.
+     */
     public BatchRunner(Transactions transactions, RefundIntake intake, ProviderAccess providers, Duration lease) {
         this.transactions = transactions;
         this.intake = intake;
@@ -46,8 +50,9 @@ public final class BatchRunner {
     }
 
     /**
-     * Checks a chunk of each uploaded batch, and deletes a chunk of each abandoned upload. May wait for providers. Returns whether
-     * anything has moved, so that the next step should follow at once. Throws only if the batches cannot be listed.
+     * Checks one chunk of each uploaded batch, and deletes one chunk of each abandoned upload. May wait for providers.
+     * Returns whether any batch made progress, so that the next call should follow at once. Throws only if the batches
+     * cannot be listed.
      */
     public boolean check() {
         return forEach(
@@ -57,7 +62,10 @@ public final class BatchRunner {
                         : new BatchUploads(transactions).discard(batch.getId()));
     }
 
-    /** As {@link #check}, for started and cancelled batches: watches each, and accepts or cancels a chunk of its lines. Calls no provider. */
+    /**
+     * Advances each started or cancelled batch by one step: changes its state if that is due, or else accepts or
+     * cancels a chunk of its lines. Calls no provider. Returns whether any batch made progress.
+     */
     public boolean run() {
         return forEach(List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::run);
     }
@@ -114,7 +122,10 @@ public final class BatchRunner {
         return (mayHaveLostLines && acceptance.acceptChunk(batch, true)) || cancelChunk(batch);
     }
 
-    /** Each refund is cancelled under its own lock, so that it is either cancelled or has begun its send, and never both. */
+    /**
+     * Cancels the unsent refunds of the next lines. Each is cancelled under its own lock, so it cannot also begin its
+     * send. Returns whether {@code cancelled_lines} has advanced.
+     */
     private boolean cancelChunk(BatchesRecord batch) {
         int from = batch.getCancelledLines();
         int until = Math.min(from + CANCEL_CHUNK, batch.getAcceptedLines());
@@ -137,7 +148,7 @@ public final class BatchRunner {
                 == 1;
     }
 
-    // Only after progress, so that a runner whose steps fail keeps no other runner from trying.
+    // Called only after a step has made progress, so that a runner whose steps fail does not keep others from trying.
     private void takeLease(BatchesRecord batch) {
         transactions.writeBookkeeping(sql -> sql.update(BATCHES)
                 .set(BATCHES.RUNNER, name)

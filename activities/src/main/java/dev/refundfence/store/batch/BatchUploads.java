@@ -41,18 +41,18 @@ public record BatchUploads(Transactions transactions) {
     /**
      * What is known of a file before its lines.
      *
-     * @param operator who uploads it, after the caller of this class has checked the role; null if the caller {@code scope} does
+     * @param operator the uploader, whose role is already checked; null if the caller itself uploads
      * @param header the cells of the first row
-     * @param format at most 64 characters that the parser wants back for the result, such as the separator
+     * @param format the column separator, which the result file reuses
      */
     public record File(Scope scope, @Nullable String operator, String name, List<String> header, String format) {}
 
-    /** {@code isNew} is false if the caller already has a batch of the same bytes. */
+    /** The result of an upload. {@code isNew} is false if the caller already had a batch with the same bytes. */
     public record Uploaded(Batch batch, boolean isNew) {}
 
     /**
-     * Stores the lines, and leaves the batch to be checked in the background. An exception of {@code lines} is passed on, like the store's
-     * own. Such an upload never becomes a batch, and can simply be repeated.
+     * Stores the lines, and leaves the batch to be checked in the background. If {@code lines} or the database throws,
+     * the upload never becomes a batch, and can simply be repeated.
      *
      * @param lines 1 to {@link #MOST_LINES} lines of at most {@link #LONGEST_LINE} characters
      * @param sha256 of the file's bytes, in lower-case hex
@@ -128,14 +128,14 @@ public record BatchUploads(Transactions transactions) {
         return row;
     }
 
-    // Reason and metadata are left out, as they are of a single request's hash.
+    // Equal for two lines that ask for the same refund. As for a single request, reason and metadata are not compared.
     private static String fingerprint(BatchLine.Request request) {
         List<@Nullable Object> values =
                 Arrays.asList(request.paymentId(), request.amountMinor(), request.currency(), request.payment());
         return Sha256.hex(BatchRows.json(values)).substring(0, 32);
     }
 
-    /** Returns how many lines are stored now. */
+    /** Stores a chunk after the first {@code stored} lines, and returns the new number of lines. */
     private int append(long id, int stored, List<BatchLinesRecord> chunk) {
         return transactions.writeBookkeeping(sql -> {
             BatchesRecord row = lockUpload(sql, id, stored);
@@ -159,7 +159,8 @@ public record BatchUploads(Transactions transactions) {
         });
     }
 
-    // A failover may have lost a chunk, or the runner may have begun to delete an upload that stalled.
+    // Locks the row, and checks that it still has all stored lines. A failover may have lost a chunk, or the runner may
+    // have begun to delete an upload that stalled.
     private static BatchesRecord lockUpload(DSLContext sql, long id, int stored) {
         BatchesRecord row = BatchRows.lock(sql, id);
         if (row == null || BatchRows.state(row) != Batch.State.UPLOADING || row.getLineCount() != stored) {
@@ -168,7 +169,7 @@ public record BatchUploads(Transactions transactions) {
         return row;
     }
 
-    /** Deletes a chunk of a repeated or interrupted upload. Returns whether lines are left to delete. */
+    /** Deletes a chunk of an upload that has been unfinished for an hour. Returns whether lines are left to delete. */
     boolean discard(long id) {
         return transactions.writeBookkeeping(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);

@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The changes of state that a started batch makes by itself: it pauses, goes on after a top-up, passes its trial, and ends. */
+/**
+ * The automatic state changes of a started batch. It pauses after a failover or for a low balance, resumes after a
+ * top-up, and ends with its last refund. It also ends the batch's <em>trial</em>: only the first ten refunds are sent
+ * until their results show that the file is not wrong throughout.
+ */
 final class BatchWatch {
     private static final Logger LOG = LoggerFactory.getLogger(BatchWatch.class);
 
@@ -37,7 +41,12 @@ final class BatchWatch {
         this.row = row;
     }
 
-    /** Makes the first change that is due, and returns whether there was one. {@code epoch}: the database's. */
+    /**
+     * Makes the first state change that is due, and returns whether there was one.
+     *
+     * @param epoch how often the database has been adopted after a failover. If that number has risen since the batch's
+     *     start or resume, a pause or a cancel may be lost
+     */
     boolean update(long epoch) {
         if (row.getEndedAt() != null) {
             return false;
@@ -62,7 +71,7 @@ final class BatchWatch {
         if (!BatchRows.sends(row)) {
             return false;
         }
-        // Refusals from before a resume do not count, so that a resume tries the next lines.
+        // Only low-balance refusals since the last state change count. Otherwise a resumed batch would pause at once.
         String lacksBalance = LowBalances.providerOf(sql, row.getId(), row.getChangedAt());
         return lacksBalance == null
                 ? row.getTrialUntil() != null && judgeTrial()
@@ -70,8 +79,9 @@ final class BatchWatch {
     }
 
     /**
-     * Ends the trial as soon as its result is certain. For example, six of the first ten refunds are in review because the provider has
-     * captured less than the file says: the batch pauses. Five that have not failed in that way let it go on. An outage fails no refund.
+     * Ends the trial as soon as its result is certain. For example, six of the first ten refunds are in review because
+     * the provider has captured less than the file says: the batch pauses. Once no cause can reach six, the other lines
+     * are released. Refunds that are retried during an outage do not count as failed.
      */
     private boolean judgeTrial() {
         Instant until = row.getTrialUntil();

@@ -27,14 +27,12 @@ import org.jspecify.annotations.Nullable;
 public record Batches(Transactions transactions, Staff staff) {
     private static final Condition IS_UPLOADED = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
 
-    /** Who gives a command: an operator, or else a caller, who finds only its own batches. */
+    /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
     public record Actor(@Nullable Scope scope, @Nullable String operator) {
-        /** The caller itself. */
         public static Actor caller(Scope scope) {
             return new Actor(scope, null);
         }
 
-        /** An operator, by the name that the audit log records. */
         public static Actor operator(String name) {
             return new Actor(null, name);
         }
@@ -65,13 +63,13 @@ public record Batches(Transactions transactions, Staff staff) {
         AUTHOR_REMOVED,
         /** A caller wants to start a batch that needs an approver. */
         APPROVAL_REQUIRED,
-        /** The digest is not that of the batch's preview. */
+        /** The quoted digest differs from {@link Batch#digest}, so the actor has seen another preview. */
         DIGEST_DIFFERS,
         /** The batch's state does not allow the command. */
         WRONG_STATE
     }
 
-    /** Empty if there is no such batch. Compare its scope before showing it to a caller. */
+    /** Empty if there is no such batch. The batch may be any caller's, so check that before showing it to a caller. */
     public Optional<Batch> find(long id) {
         return transactions
                 .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), IS_UPLOADED))
@@ -93,7 +91,7 @@ public record Batches(Transactions transactions, Staff staff) {
                 limit);
     }
 
-    /** At most {@code limit} batches of all callers that have not ended, the newest first. These may wait for a person. */
+    /** At most {@code limit} batches that have not ended, of all callers, the newest first. */
     public List<Batch> open(int limit) {
         return list(BATCHES.ENDED_AT.isNull(), limit);
     }
@@ -148,14 +146,14 @@ public record Batches(Transactions transactions, Staff staff) {
         });
     }
 
-    /** Stops every send of a started batch that has not begun. Refunds that may have been sent go on. {@code reason} may be null. */
+    /** Pauses a started batch: no further send begins. Refunds that may have been sent already go on. */
     public Answer pause(long id, Actor actor, @Nullable String reason) {
         return command(id, actor, (sql, row) -> {
             if (!isUnderWay(row)) {
                 return wrongState(row, "paused");
             }
             Batch.Pause pause = actor.operator() == null ? Batch.Pause.CALLER : Batch.Pause.OPERATOR;
-            // A caller must not turn a pause that only operators can end into its own.
+            // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
             if (BatchRows.pause(row) != pause && (actor.operator() != null || !needsOperator(row))) {
                 BatchRows.enterPause(sql, row, pause, actor.name(), reason);
                 audit(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
@@ -182,8 +180,8 @@ public record Batches(Transactions transactions, Staff staff) {
     }
 
     /**
-     * Cancels every line whose send has not begun; before the approval, this rejects the batch. No such line is sent after this has
-     * returned, and the runner closes their refunds in the background. {@code reason} may be null.
+     * Cancels every line whose send has not begun; before the approval, this rejects the batch. No such line is sent
+     * after this has returned, and the runner closes their refunds in the background.
      */
     public Answer cancel(long id, Actor actor, @Nullable String reason) {
         return command(id, actor, (sql, row) -> switch (BatchRows.state(row)) {
@@ -210,13 +208,13 @@ public record Batches(Transactions transactions, Staff staff) {
     }
 
     private interface Command {
-        /** Null unless the command is refused, in which case it has written nothing. */
+        /** Changes the locked row. Returns null on success, or a refusal if it has written nothing. */
         @Nullable
         Answer apply(DSLContext sql, BatchesRecord row);
     }
 
-    // A repeated command commits too, although it changes nothing. If the first COMMIT went unconfirmed, no instance
-    // has seen it, and so none would notice if a failover lost it.
+    // Runs a command under the row's lock. A repeated command commits too, although it changes nothing: if the first
+    // COMMIT went unconfirmed, no instance remembers it, and so none would notice if a failover lost it.
     private Answer command(long id, Actor actor, Command command) {
         if (actor.operator() != null && !staff.mayReject(actor.operator())) {
             return refuse(Obstacle.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
@@ -259,7 +257,7 @@ public record Batches(Transactions transactions, Staff staff) {
         return new Answer.Refused(obstacle, message);
     }
 
-    /** Records nothing for a caller, whose {@code operator} is null. */
+    /** Writes the audit log. Does nothing if {@code operator} is null, because callers' commands are not audited. */
     static void audit(
             DSLContext sql,
             BatchesRecord row,

@@ -13,14 +13,14 @@ import java.util.List;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A line with its verdict. */
+/** A row of {@code batch_lines} together with its row of {@code batch_verdicts}. */
 record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     private static final String PAGE = "SELECT STRAIGHT_JOIN " + PlainSql.columns(BATCH_LINES) + ", "
             + PlainSql.columns(BATCH_VERDICTS) + " FROM batch_verdicts FORCE INDEX (%s) JOIN batch_lines"
             + " ON batch_lines.batch_id = batch_verdicts.batch_id AND batch_lines.line = batch_verdicts.line"
             + " WHERE batch_verdicts.batch_id = ? AND batch_verdicts.line > ?%s ORDER BY batch_verdicts.line LIMIT ?";
 
-    /** At most {@code limit} lines after that one, in the file's order. {@code verdict}: null for all. */
+    /** At most {@code limit} lines after {@code afterLine}, in the file's order. A null verdict selects all. */
     static List<CheckedLine> page(DSLContext sql, long batchId, @Nullable Verdict verdict, int afterLine, int limit) {
         String text = verdict == null
                 ? PAGE.formatted("PRIMARY", "")
@@ -40,13 +40,13 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         return Verdict.of(checked);
     }
 
-    /** Null for a faulty line without a valid key. */
+    /** The line's operation key; null if the line has no valid one. */
     @Nullable
     String key() {
         return uploaded.getOperationKey();
     }
 
-    /** The payment that a verdict with a captured amount registers, or lets grow. */
+    /** The payment to register for this line. Only for a verdict that has a captured amount. */
     static Payment payment(String scope, BatchVerdictsRecord checked) {
         var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
         return new Payment(new Scope(scope), checked.getPaymentId(), at(checked), captured);
@@ -56,14 +56,14 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         return new Payment.At(checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
     }
 
-    /** Sets the verdict, without writing it. */
+    /** Marks the verdict as refused, in memory only. */
     static void refuse(BatchVerdictsRecord checked, String code, String message) {
         checked.setVerdict(Verdict.REFUSED.word());
         checked.setCode(code);
         checked.setMessage(BatchRows.bounded(message));
     }
 
-    /** Only for a line whose amount the check has resolved. */
+    /** The amount to refund. Must not be called for a line that was refused before its amount was known. */
     Money amount() {
         return new Money(checked.getAmountMinor(), checked.getCurrency());
     }

@@ -30,8 +30,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payments of one chunk of a check, as they will be after the batch's earlier lines: registered or not yet, and with what those lines
- * take. Loads the payments that the chunk names together, and any other when it is asked for. Not thread-safe.
+ * The payments that the check of a batch sees, as they will be once the batch's earlier lines are accepted. For
+ * example, if line 1 registers a payment of 100.00 and refunds 30.00, line 2 finds that payment with 70.00 left.
+ * Nothing is written. Used for one chunk of lines, and not thread-safe.
  */
 final class CheckedPayments implements KnownPayments {
     private static final List<String> PAYABLE =
@@ -48,12 +49,12 @@ final class CheckedPayments implements KnownPayments {
 
     private record Planned(String paymentId, long amountMinor) {}
 
-    /** One payment. Its row is never written. */
+    /** One payment, with what the batch's earlier lines will do to it. Changes of {@code row} are never saved. */
     static final class Entry {
         final PaymentsRecord row;
-        /** Null if it is not registered. */
+        /** The payment's refunds and outflows; null if the payment is not registered yet. */
         final @Nullable PaymentBooks books;
-        /** What the batch's earlier lines take of it. */
+        /** The sum that the batch's earlier lines refund from this payment. */
         long earlierMinor;
 
         Entry(PaymentsRecord row, @Nullable PaymentBooks books) {
@@ -61,7 +62,7 @@ final class CheckedPayments implements KnownPayments {
             this.books = books;
         }
 
-        /** A copy that has captured at least this amount. */
+        /** A copy whose captured amount is raised to {@code capturedMinor}, if that is higher. */
         Entry grownTo(long capturedMinor) {
             PaymentsRecord copy = row.into(PAYMENTS);
             copy.setCapturedMinor(Math.max(capturedMinor, row.getCapturedMinor()));
@@ -110,7 +111,7 @@ final class CheckedPayments implements KnownPayments {
         return Optional.ofNullable(entry(paymentId)).map(entry -> StoredPayment.of(entry.row));
     }
 
-    /** Null if the payment is neither registered, nor carried by an earlier payable line. */
+    /** Null if the payment is not registered, and no earlier payable line of the batch will register it. */
     @Nullable
     Entry entry(String paymentId) {
         if (!loadedIds.contains(paymentId)) {
@@ -119,19 +120,22 @@ final class CheckedPayments implements KnownPayments {
         return byId.get(paymentId);
     }
 
-    /** Whether this amount has left the payment or is about to, by a refund, in another way, or by a line of another open batch. */
+    /**
+     * Whether exactly this amount has left the payment or is about to: by one of our refunds, by outside money such as
+     * a dashboard refund, or by a line of another open batch.
+     */
     boolean looksRepeated(Entry payment, long amountMinor) {
         return payment.hasGivenBack(amountMinor)
                 || ofOtherBatches.contains(new Planned(payment.row.getPaymentId(), amountMinor));
     }
 
-    /** Lets later lines see this entry. */
+    /** Adds or replaces the entry, so that later lines of the chunk see it. */
     void put(Entry entry) {
         byId.put(entry.row.getPaymentId(), entry);
         byPlace.put(Balances.at(entry.row), entry);
     }
 
-    /** Loads the payments that have one of these ids at their caller, or at their provider. */
+    /** Loads the payments that have one of these ids of the caller, or one of these ids of the provider. */
     void load(List<String> paymentIds, List<String> providerPaymentIds) {
         Set<String> ids = new HashSet<>(paymentIds);
         List<Entry> entries = transactions.read(sql -> {
@@ -157,7 +161,10 @@ final class CheckedPayments implements KnownPayments {
         loadedProviderIds.addAll(providerPaymentIds);
     }
 
-    /** The lines that the caller's other batches have not accepted yet. A key that this batch has too is paid once, and is left out. */
+    /**
+     * The lines for these payments that the caller's other open batches have not accepted yet. A line whose key is in
+     * this batch too is left out, because one key is paid only once.
+     */
     private List<Planned> readOtherBatches(DSLContext sql, Set<String> ids) {
         Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
                 .from(BATCHES.forceIndex("ix_batches_open"))

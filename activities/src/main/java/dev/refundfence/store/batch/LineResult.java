@@ -44,22 +44,22 @@ public record LineResult(
 
     /** Each line has exactly one outcome. */
     public enum Outcome implements Worded {
-        /** This batch has paid it. */
+        /** The line's refund was created by this batch, and has succeeded. */
         PAID,
-        /** Not accepted yet, queued, or under way. */
+        /** The line is not accepted yet, or its refund is queued or in progress. */
         WAITING,
         /** Its refund is in review, or waits for an approval or a top-up. */
         NEEDS_PERSON,
-        /** The provider did not pay it, or the money came back. */
+        /** The provider did not pay the refund, or the money came back. */
         FAILED,
-        /** It was never sent, and this batch will not send it. */
+        /** The batch or the refund was cancelled before any send. */
         CANCELLED,
-        /** The check or the acceptance refused it. */
+        /** The line was refused when it was checked, or later when it was to become a refund. */
         REFUSED,
-        /** Its verdict is {@code KNOWN} or {@code DUPLICATE}; the line's {@code state} says whether that other refund is paid. */
+        /** The line repeats an existing refund or an earlier line. Its {@code state} says whether that is paid. */
         SKIPPED;
 
-        /** For a value of {@code refund_jobs.batch_status}. */
+        /** Maps a value of {@code refund_jobs.batch_status}: a closed refund's state, or what an open one waits for. */
         static Outcome of(String status) {
             return switch (status) {
                 case "succeeded" -> PAID;

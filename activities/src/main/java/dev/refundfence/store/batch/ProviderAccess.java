@@ -8,20 +8,24 @@ import dev.refundfence.store.payment.Payment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a batch's check must learn from providers, which the store itself never calls. No method stores anything, and each is called
- * outside any transaction. A refusal with {@link RefusalCode#PROVIDER_UNAVAILABLE} is asked for again later.
+ * What a batch's check needs from providers. It is an interface because the store itself never calls a provider. No
+ * method stores anything, and each is called outside any transaction. After a refusal with
+ * {@link RefusalCode#PROVIDER_UNAVAILABLE}, the check tries the same line again later.
  */
 public interface ProviderAccess {
-    /** The payment that a line's carried payment stands for, with the ids and the amount that it would be registered with. */
+    /** A dry run of the payment's registration: returns the ids and the amount that it would be registered with. */
     RegisterAnswer identify(PaymentRequest request, KnownPayments known);
 
-    /** The payment with what its provider has refunded already as outside money; with none if the provider cannot be read. */
+    /**
+     * Asks the provider how much of an unregistered payment it has refunded already, and returns that as the payment's
+     * outside amount. The amount is zero if the provider does not show that.
+     */
     RegisterAnswer readBalance(Payment unregistered);
 
     /** What the merchant has available at the provider, in minor units; null if the provider does not show that. */
     @Nullable
     Long merchantBalance(String provider, String currency);
 
-    /** How much of the provider's rate limit one send takes. */
+    /** The seconds that one refund takes at the provider's rate limit: 0.04 for two requests at 50 a second. */
     double secondsPerRefund(String provider);
 }

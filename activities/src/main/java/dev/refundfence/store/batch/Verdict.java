@@ -3,17 +3,23 @@ package dev.refundfence.store.batch;
 import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 
-/** What the check made of a line. The acceptance can still turn a payable line into {@code KNOWN} or {@code REFUSED}. */
+/**
+ * The result of checking one line. A payable line can still become {@code KNOWN} or {@code REFUSED} later, when it is
+ * turned into a refund.
+ */
 public enum Verdict implements Worded {
-    /** It will be paid. */
+    /** The line will be paid. */
     READY,
-    /** It will be paid, but its payment already has a refund, an outside outflow or a line in another open batch of this amount, as after a repeated run. */
+    /**
+     * The line will be paid, but may be a repeat: the same amount has already left its payment, or another open batch
+     * has a line for it. This happens when a file is exported again with new keys.
+     */
     LOOKS_REPEATED,
-    /** A refund of this payment and amount already has its key. The batch leaves that refund as it is, even if it was cancelled. */
+    /** The line's key already names this refund. The batch leaves that refund as it is, even if it was cancelled. */
     KNOWN,
-    /** An earlier line of the file has the same key and values, and stands for both. */
+    /** An earlier line of the file has the same key and values, so this line is skipped. */
     DUPLICATE,
-    /** It will not be paid; its message has the fix. */
+    /** The line will not be paid. Its message says how to fix it. */
     REFUSED;
 
     /** Whether the line becomes a refund of the batch. */

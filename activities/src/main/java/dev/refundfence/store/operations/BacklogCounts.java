@@ -64,12 +64,12 @@ public final class BacklogCounts {
     /**
      * A snapshot of open work.
      *
-     * @param jobs open refunds; for each provider that ever had one, every open state is there, with zero if need be
-     * @param oldest for each of those providers, how many seconds ago its oldest open refund was accepted that is not held, in review or
-     *     waiting for a top-up; zero if there is none
+     * @param jobs the open refunds, with an entry for every open state of every provider that ever had a refund
+     * @param oldest by provider, the age in seconds of its oldest open refund, or zero. Refunds that are held, in
+     *     review or waiting for a top-up are left out
      * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
-     * @param held how many refunds are held, for every cause
-     * @param longestHeld for how many seconds the refund that is held longest has been, for every cause; zero if there is none
+     * @param held how many refunds are held, by cause of the hold
+     * @param longestHeld by cause, the longest present hold in seconds, or zero
      */
     public record Backlog(
             List<Jobs> jobs,
@@ -114,13 +114,14 @@ public final class BacklogCounts {
      * The parts of a {@link Backlog} that are not about single refunds, and cheap to read.
      *
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
-     * @param orphans the open orphans among the newest {@link Orphans#WINDOW} observations without a refund
+     * @param orphans how many provider reports match nothing of ours and are not dismissed, among the newest
+     *     {@link Orphans#WINDOW}
      * @param deadEvents how many outgoing events were given up
-     * @param lowBalances what waits for a top-up, at least
+     * @param lowBalances a lower bound of the refunds that wait for a top-up of the merchant's balance
      */
     public record Alerts(Map<String, Boolean> paused, long orphans, long deadEvents, List<LowBalance> lowBalances) {}
 
-    /** As {@link #read}, for these parts only. */
+    /** Reads only the {@link Alerts}, which is cheaper than {@link #read}. */
     public Alerts alerts() {
         return transactions.read(BacklogCounts::alerts);
     }
@@ -142,7 +143,7 @@ public final class BacklogCounts {
      * @param hoursAgo 0 for the last sixty minutes, up to 23
      * @param all sends and look-ups
      * @param errors the calls that did not reach it or got no usable answer
-     * @param sent all sends that were begun, the next two included
+     * @param sent all sends that were begun, including the unknown and failed ones
      * @param unknown the sends without a usable answer
      * @param failed the sends that were refused, failed or did not get through
      */
@@ -171,7 +172,7 @@ public final class BacklogCounts {
                 .fetch(Records.mapping(Calls::new)));
     }
 
-    /** The newest claims under the name {@code refund_attempts}, joined with their refunds. */
+    /** The newest calls within {@code time}, joined with their refunds. The subquery is named like its table. */
     private static Table<?> callsWithin(Duration time) {
         Field<Instant> start = DatabaseClock.in(time.negated());
         return DSL.select(
@@ -211,7 +212,8 @@ public final class BacklogCounts {
     private static Map<String, Long> oldest(DSLContext sql) {
         Map<String, Long> oldest = new HashMap<>();
         providers(sql).forEach(provider -> oldest.put(provider, 0L));
-        // A stopped refund's wait is younger than the refund, so the oldest refund need not be the first of its group.
+        // The index orders refunds by the start of their present wait, not by their age. So the first 50 of each group
+        // are read, and the oldest of those is taken.
         var first = WaitingRefunds.oldest(
                 sql,
                 group -> group.waitsFor().equals(WaitingRefunds.PROVIDER) || Waits.stopReason(group.waitsFor()) != null,
@@ -231,7 +233,7 @@ public final class BacklogCounts {
         return sql.select(reason, count).from(open).groupBy(reason).fetchMap(reason, count);
     }
 
-    /** The aggregate over the {@code limit} oldest refunds of each hold and provider. */
+    /** Applies {@code aggregate} to the held refunds by cause, reading {@code limit} per cause and provider. */
     private static Map<String, Long> ofHeld(DSLContext sql, Field<Long> aggregate, int limit) {
         var held = WaitingRefunds.oldest(
                 sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD), DSL.noCondition(), limit);

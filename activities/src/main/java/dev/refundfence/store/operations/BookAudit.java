@@ -24,8 +24,8 @@ import org.jooq.Result;
 import org.jooq.impl.DSL;
 
 /**
- * Checks that the stored sums and cases are what the refunds and outflows give, and that each success has its outflow. It cannot know
- * what no provider has reported. Changes nothing. Thread-safe.
+ * The check behind {@code ./refunds verify}. It recomputes each payment's balance and cases from its refunds and
+ * outflows, and compares them with the stored ones. It asks no provider, and changes nothing. Thread-safe.
  */
 public final class BookAudit {
 
@@ -44,8 +44,8 @@ public final class BookAudit {
      * An inconsistency in our records.
      *
      * @param what a balance column, {@code outflows}, {@code number of cases} or {@code number of payments}
-     * @param where the payment or refund, with its scope
-     * @param recomputed what the other rows give; minor units, unless it is a number
+     * @param where the payment or refund, with its caller
+     * @param recomputed the value that follows from the other rows: an amount in minor units, or a count
      * @param stored what is stored
      */
     public record BookDifference(String what, String where, long recomputed, long stored) {}
@@ -62,7 +62,7 @@ public final class BookAudit {
         return found;
     }
 
-    /** How many cases are open. They are differences between our records and what callers or people know, not within our records. */
+    /** How many cases, that is questions about a payment's money, wait for an operator. They are no inconsistency. */
     public int openCases() {
         return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
     }
@@ -77,7 +77,7 @@ public final class BookAudit {
     /** Adds the differences of the next payments to {@code found}, and returns those payments. */
     private List<PaymentsRecord> comparePage(String afterScope, String afterPaymentId, List<BookDifference> found) {
         return transactions.read(sql -> {
-            // For this transaction only, and only before its first read.
+            // One snapshot for the page. This applies to this transaction only, and must precede its first read.
             sql.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
             Result<PaymentsRecord> page = sql.selectFrom(PAYMENTS)
                     .orderBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
@@ -113,7 +113,7 @@ public final class BookAudit {
                         stored.get(sum).longValue()));
             }
         }
-        // The opposite only costs a send some statements.
+        // A payment that is wrongly flagged as plain hides refunds from the rules. A missing flag only slows a send.
         if (stored.getPlain() && !right.getPlain()) {
             found.add(new BookDifference("plain", where, 0, 1));
         }
@@ -124,7 +124,9 @@ public final class BookAudit {
         return found;
     }
 
-    /** Outflows that name a refund which is missing or of another payment, and bookings of a refund that never succeeded. */
+    /**
+     * Finds outflows whose refund is missing or belongs to another payment, or that are booked for an unpaid refund.
+     */
     private static List<BookDifference> outflowsWithoutRefund(DSLContext sql) {
         return sql.select(OUTFLOWS.JOB_ID, DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, DSL.inline(0L)))
                 .from(OUTFLOWS)

@@ -28,11 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the database may have lost commits, or that another has replaced it, and lets an operator settle that (docs/explanation/failover.md).
+ * Notices that the database may have lost commits, or that another has replaced it, and lets an operator decide how to
+ * go on (docs/explanation/failover.md).
  *
- * <p>The <em>registry</em> is the record in Temporal of which database the namespace uses, its {@link Owner}. The <em>lease</em> is the
- * time for which this process may send after a check; it is not a claim's lease. A <em>challenge</em> is a flag in the registry by which
- * an unadopted database asks whether the owner is still in use. An answer shows that this is a copy, and not a failover.
+ * <p>The <em>registry</em> is the record in Temporal of which database the namespace uses, its {@link Owner}. The
+ * <em>lease</em> is the time for which this process may send after a check; it is not a claim's lease. A
+ * <em>challenge</em> is a flag in the registry by which an unadopted database asks whether the owner is still in use.
+ * An answer shows that this is a copy, and not a failover. A <em>witness</em> is a recent commit that an instance or
+ * Temporal remembers, and that the database must still have. To <em>adopt</em> a database is to accept it although it
+ * may have lost commits; the <em>epoch</em> counts the adoptions.
  *
  * <p>Methods throw the store's exceptions, and {@link Owner.UnavailableException}. Thread-safe.
  */
@@ -42,8 +46,8 @@ public final class DatabaseWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatch.class);
 
-    // How many answered challenges prove that the original is in use. One is not enough: it may come from an instance
-    // that is just moving to this server.
+    // This many answered challenges prove that the original database is still in use. One is not enough, because it may
+    // come from an instance that is just moving to this server.
     private static final int ANSWERS_OF_A_LIVE_OWNER = 2;
     private static final int REGISTRY_TRIES = 5;
     private static final String NOT_PUBLISHED =
@@ -66,21 +70,27 @@ public final class DatabaseWatch {
     /**
      * What the operator has configured.
      *
-     * @param lease how long after the start of a successful check this process may send and cancel; the same on all instances
-     * @param postFailoverWindow how long after an adoption a new refund may be the repeated request for a lost one
-     * @param maxHeartbeatGap the longest time without a heartbeat that raises no {@link RestoreQuestion}; zero if none does
+     * @param lease how long after the start of a successful check this process may send and cancel; the same on all
+     *     instances
+     * @param postFailoverWindow for how long after an adoption a new refund may repeat a request that the failover has
+     *     lost
+     * @param maxHeartbeatGap the longest time without a heartbeat that raises no {@link RestoreQuestion}; zero if none
+     *     does
      * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
      */
     public record Settings(Duration lease, Duration postFailoverWindow, Duration maxHeartbeatGap, boolean diskMayLag) {}
 
-    /** Was the database restored? No witness is missing, but it has no heartbeat between these times, given in whole seconds. */
+    /**
+     * The question to an operator whether the database was restored from a backup. No commit is known to be missing,
+     * but no instance left a heartbeat between these times, which are whole seconds.
+     */
     public record RestoreQuestion(Instant since, Instant until) {}
 
     /** The database lacks, or may lack, records of bank transfers, which only operators can enter again. */
     public static final class TransfersLostException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        /** {@code count} is null if nobody knows it. */
+        /** {@code count}: how many transfers are missing; null if that is unknown. */
         TransfersLostException(@Nullable Long count, @Nullable Instant since) {
             super(
                     (count == null ? "the database may lack some" : "the database has lost " + count)
@@ -98,15 +108,17 @@ public final class DatabaseWatch {
         QUESTIONED,
         /** Commits may be lost, and nothing is sent until an operator adopts the database. */
         UNADOPTED,
-        /** The namespace belongs to other tables. This process must stop, as with the next two. */
+        /** Temporal's namespace belongs to another schema. This process must stop. */
         OTHER_TABLES,
-        /** Another server with these tables has been adopted: this is an old primary. */
+        /** This is an old primary, and another server was adopted in its place. This process must stop. */
         REPLACED,
-        /** This is a copy, and instances are running on the original. */
+        /** This is a copy, and instances are still running on the original. This process must stop. */
         ORIGINAL_IN_USE
     }
 
-    /** {@code ours} describes this database. {@code owner} is what the registry had; null if nothing. */
+    /**
+     * The result of a check. {@code ours} describes this database, and {@code owner} the one in the registry, if any.
+     */
     public record Finding(State state, Owner ours, @Nullable Owner owner) {
 
         /** Whether this process may go on using the database. */
@@ -123,8 +135,9 @@ public final class DatabaseWatch {
     }
 
     /**
-     * Compares the database with what this process remembers and with the registry, leaves a heartbeat in both, and renews the lease. If the
-     * registry cannot be read or written, this checks the database all the same, and then throws without renewing the lease.
+     * Compares the database with what this process remembers and with the registry, leaves a heartbeat in both, and
+     * renews the lease. If the registry is unavailable, this still checks the database, and then throws without
+     * renewing the lease.
      */
     public synchronized Finding check() {
         long started = System.nanoTime();
@@ -164,7 +177,7 @@ public final class DatabaseWatch {
         return found;
     }
 
-    /** Returns false if another instance has written first, which is no failure. */
+    /** Replaces the registry's record. Returns false if another instance has written first, which is no failure. */
     private boolean write(Owner.Entry entry, Owner next) {
         lastWriteFailed = true;
         boolean written = registry.replace(entry, next);
@@ -175,8 +188,8 @@ public final class DatabaseWatch {
         return written;
     }
 
-    // While the challenge stands, no instance of the other database renews its lease. So its instances can confirm
-    // cancels for at most one lease from now, and that time is recorded.
+    // Sets the challenge in the registry. While it stands, no instance of the other database renews its lease. So those
+    // instances can confirm cancels for at most one more lease, and the end of that time is stored.
     private void challenge(Owner.Entry entry, Owner owner) {
         Owner challenge = owner.challenge(transfersSeen);
         if (!challenge.equals(owner) && write(entry, challenge) && !owner.challenged()) {
@@ -188,12 +201,14 @@ public final class DatabaseWatch {
         }
     }
 
-    /** {@code entry} is null while the registry cannot be read. */
+    /**
+     * Compares the database with {@code entry}, and remembers the result. It is null if the registry is unavailable.
+     */
     private Finding checkDatabase(Owner.@Nullable Entry entry) {
         Heartbeat heartbeat = witnesses.nextHeartbeat();
         Compared compared;
         try {
-            // Nothing is concluded before the COMMIT, which fails on a primary that has lost its group.
+            // Believe the result only after the COMMIT, which fails on a primary that has lost its replication group.
             compared = transactions.run(sql -> compare(sql, entry, heartbeat));
             databaseAnswers = true;
         } catch (DatabaseFailedException | CommitUnknownException e) {
@@ -233,7 +248,8 @@ public final class DatabaseWatch {
         RollCall others = RollCall.take(sql, heartbeat.instance(), settings, lastRollCall);
         Loss unseen = others.unseenLoss(entry != null && owner == null && witnesses.awaitsChecks(others.serverStart()));
         Instant silentSince = others.silentSince(lastRollCall != null, entry != null && owner == null);
-        // The usual check takes no lock that others need: an instance that froze here would end all their leases.
+        // The usual check does not lock the identity row. If an instance froze while holding that lock, no other
+        // instance could renew its lease.
         Identity identity = unseen == null && silentSince == null ? Identity.readIfSettled(sql) : null;
         boolean isUsual = identity != null && identity.loss(witnesses, heartbeat, owner) == null;
         if (identity == null || !isUsual) {
@@ -306,8 +322,9 @@ public final class DatabaseWatch {
     }
 
     /**
-     * Gives this process's last commits a witness in the registry, and marks its heartbeat as gone, so that no instance waits for it
-     * after a restart of the server. The heartbeat is marked even if the registry cannot be written.
+     * Called at shutdown. Copies a last heartbeat to the registry, so that a loss of this process's last commits would
+     * be noticed. Then marks this instance as gone, even if that copy failed, so that no instance waits for it after a
+     * restart of the server.
      */
     public synchronized void leave() {
         try {
@@ -326,7 +343,7 @@ public final class DatabaseWatch {
         witnesses.renewLease(System.nanoTime(), Duration.ZERO);
         Heartbeat last = witnesses.nextHeartbeat();
         transactions.writeBookkeeping(sql -> {
-            // A process that has missed a witness must not vouch for the database.
+            // If a commit of this process is missing, it is not marked as gone: that would say that none was lost.
             Identity identity = Identity.readIfSettled(sql);
             if (identity != null && identity.loss(witnesses, last, null) == null) {
                 identity.leave(last.instance());
@@ -336,8 +353,8 @@ public final class DatabaseWatch {
     }
 
     /**
-     * Why this instance may not send now; null if it may. Reads only memory, never waits for a check, and is as old as the last check. It
-     * grants nothing: each send is guarded again in its own transaction.
+     * Why this instance may not send now; null if it may. Reads only memory, never waits for a check, and is as old as
+     * the last check. It is only for reports: each send checks the database again in its own transaction.
      */
     public @Nullable Cause obstacle() {
         boolean holdsLease = witnesses.holdsLease();
@@ -358,7 +375,7 @@ public final class DatabaseWatch {
         return transactions.read(sql -> sql.fetchExists(DATABASE_IDENTITY, DATABASE_IDENTITY.UNADOPTED.isTrue()));
     }
 
-    /** The question that sends wait for; null if there is none. */
+    /** The open question whether the database was restored, which stops all sends; null if there is none. */
     public @Nullable RestoreQuestion restoreQuestion() {
         return transactions
                 .read(sql -> sql.fetchOptional(DATABASE_IDENTITY, DATABASE_IDENTITY.SILENT_SINCE.isNotNull()))
@@ -373,17 +390,19 @@ public final class DatabaseWatch {
      * @return whether this call paused them
      */
     public boolean pauseIfUnadopted(String provider) {
-        // Under the lock: otherwise a check from before the adoption could pause what an operator has just resumed.
+        // Under the row's lock, or a check from before the adoption could pause what an operator has just resumed.
         return transactions.run(sql -> Identity.lock(sql).row.getUnadopted()
                 ? ProviderControls.pauseBecause(sql, PAUSE_REASON, provider)
                 : TransactionResult.rollBack(false));
     }
 
     /**
-     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that waited for that. No refund is in doubt because of it.
+     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that waited for that. Unlike an adoption,
+     * this puts no refund in doubt.
      *
      * @param since the time that the question names, so that an answer cannot be given in advance
-     * @return false, and nothing is changed, unless a new check finds no witness missing and this very question open
+     * @return false, and nothing is changed, unless a new check finds no commit missing, and the same question still
+     *     open
      */
     public synchronized boolean confirmNotRestored(Instant since, By by) {
         boolean confirmed = check().state() == State.QUESTIONED
@@ -424,8 +443,8 @@ public final class DatabaseWatch {
             Owner ours = found.ours();
             long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
             Owner next = new Owner(ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
-            // The registry comes first, so that every lease on another server ends within the time that the database
-            // records.
+            // Write the registry first. Then every lease on another server ends before the time that the database
+            // records as the end of the loss.
             if (write(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
                 obstacleInDatabase = null;
                 return found.state();
@@ -441,7 +460,8 @@ public final class DatabaseWatch {
         if (missing > 0) {
             throw new TransfersLostException(missing, lostFrom);
         }
-        // An equal count proves nothing: Temporal may have gone back too, or a new transfer may have made it up.
+        // Even an equal count needs the operator's check: Temporal may have been restored too, or a new transfer may
+        // hide a lost one.
         if (!checked) {
             throw new TransfersLostException(null, lostFrom);
         }
@@ -462,7 +482,7 @@ public final class DatabaseWatch {
         sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.CHANGED_AT)
                 .from(PROVIDER_CONTROLS)
                 .where(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue())
-                // An operator's pause stays, whatever its words.
+                // Lift only the application's own pauses, even if an operator has typed the same reason.
                 .and(PROVIDER_CONTROLS.CHANGED_BY.eq(Transitions.SYSTEM_ACTOR))
                 .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(PAUSE_REASON))
                 .fetch()

@@ -22,13 +22,18 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** The row of {@code database_identity}, read in one transaction, beside the server that this transaction runs on. */
+/**
+ * The single row of {@code database_identity}, for the length of one transaction. The row says which server the tables
+ * live on, and which period of commits they may have lost. This class compares it with the server that the transaction
+ * really runs on (docs/explanation/failover.md).
+ */
 final class Identity {
 
     /**
-     * Two losses within this time count as one, however short the post-failover window is. Otherwise a key that a send of the first loss
-     * has used would count from the second, and be sent after the provider has forgotten it. A refund that was first sent just before such
-     * a key expired lives on that key for as long again, so this must be at least twice the life of a key: Adyen's is seven days.
+     * A second loss of commits within this time extends the first, however short the post-failover window is. A lost
+     * send may be repeated only while the provider remembers its key, and that time must count from the first loss. A
+     * refund that was first sent just before such a key expired relies on it for as long again. So this must be at
+     * least twice the life of a key, which is seven days at Adyen.
      */
     private static final Duration SAME_LOSS_WITHIN = Duration.ofDays(30);
 
@@ -45,7 +50,10 @@ final class Identity {
         this.row = row;
     }
 
-    /** Locks the row. The first use records the present server. Fails on a server that takes no writes, whose tables may be behind. */
+    /**
+     * Locks the row, and creates it with the present server on first use. Fails on a read-only server, whose tables may
+     * be out of date.
+     */
     static Identity lock(DSLContext sql) {
         String server = server(sql);
         String group = ReplicationGroup.read(sql).id();
@@ -60,7 +68,7 @@ final class Identity {
                 sql.selectFrom(DATABASE_IDENTITY).forUpdate().fetchSingle());
     }
 
-    /** Reads the row without a lock; null unless it is adopted and names this very server and group. */
+    /** Reads the row without a lock. Null if a loss awaits an operator, or the server or its group has changed. */
     static @Nullable Identity readIfSettled(DSLContext sql) {
         String server = server(sql);
         String group = ReplicationGroup.read(sql).id();
@@ -77,7 +85,7 @@ final class Identity {
         return "" + sql.fetchValue("SELECT " + Witnesses.SERVER);
     }
 
-    /** Why commits may be lost, for people. {@code instances}: whose commits they would be. */
+    /** A sign that commits may be lost, in words for the log, and the instances whose commits they would be. */
     record Loss(String sign, Set<String> instances) {}
 
     /** {@link State#INTACT}, {@link State#QUESTIONED} or {@link State#UNADOPTED}. */
@@ -88,7 +96,10 @@ final class Identity {
         return row.getSilentSince() == null ? State.UNADOPTED : State.QUESTIONED;
     }
 
-    /** This database, with that heartbeat. Unless it is intact, it may lack some of the {@code transfersSeen} earlier. */
+    /**
+     * Describes this database for Temporal's record. While a loss awaits an operator, the count of bank transfers is at
+     * least {@code transfersSeen}, so that lost transfers do not lower it.
+     */
     Owner asOwner(Heartbeat heartbeat, long transfersSeen) {
         long transfers = Math.max(countTransfers(sql), row.getUnadopted() ? transfersSeen : 0);
         return new Owner(tables(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
@@ -109,7 +120,7 @@ final class Identity {
                         .value1() + ")";
     }
 
-    /** Whether this is the recorded server, or one that its group has elected. */
+    /** Whether this is the recorded server, or another member of the recorded replication group. */
     private boolean isAtHome() {
         return server.equals(row.getServer()) || (group != null && group.equals(row.getServerGroup()));
     }
@@ -119,7 +130,10 @@ final class Identity {
         return owner.epoch() > row.getEpoch() && isAtHome() && !owner.server().equals(server);
     }
 
-    /** Null unless this is another server, or a witness is missing. {@code owner}: Temporal's record; null if there is none at hand. */
+    /**
+     * Looks for a loss of commits: another server, or a missing commit that this process or Temporal remembers. Returns
+     * null if there is no sign of one. {@code owner} is Temporal's record, and null if there is none.
+     */
     @Nullable
     Loss loss(Witnesses witnesses, Heartbeat heartbeat, @Nullable Owner owner) {
         Set<String> self = Set.of(heartbeat.instance());
@@ -141,9 +155,10 @@ final class Identity {
         return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
     }
 
-    /** Stops all sends until an adoption. An open question can no longer be answered with "no". */
+    /** Stops all sends until an operator adopts the database. "It was not restored" is no longer a valid answer. */
     void markUnadopted(Loss loss, Duration lease) {
-        // Whatever was lost came after every check that has survived. But others may have checked since the loss.
+        // The lost commits are newer than the last surviving check of the instances that made them. Other instances'
+        // checks are only a fallback, because they may have checked since the loss.
         Instant from = sql.fetchValue(DSL.select(DSL.coalesce(
                         DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),
                         DSL.max(HEARTBEATS.CHECKED_AT)))
@@ -156,7 +171,7 @@ final class Identity {
         row.setUnadopted(true);
         closeQuestion();
         Instant now = DatabaseClock.read(sql);
-        // Refunds that are in doubt from an earlier loss stay so.
+        // Keep the start of a recent earlier loss, so that the refunds which it has put in doubt stay in doubt.
         boolean continuesEarlierLoss = row.getLostUntil() != null
                 && (now.isBefore(row.getDoubtUntil())
                         || now.isBefore(row.getLostUntil().plus(SAME_LOSS_WITHIN)));
@@ -172,7 +187,10 @@ final class Identity {
         row.setCheckedUntil(null);
     }
 
-    /** Stops all sends until an operator answers. The times of an earlier loss stay as they are, so that a "no" leaves no trace in them. */
+    /**
+     * Records a gap in the heartbeats, which stops all sends until an operator says whether the database was restored.
+     * The times of an earlier loss are left alone, so that the answer "no" changes nothing.
+     */
     void askWhetherRestoredSince(Instant since) {
         Instant now = DatabaseClock.read(sql).truncatedTo(ChronoUnit.SECONDS);
         row.setUnadopted(true);
@@ -184,18 +202,18 @@ final class Identity {
         }
     }
 
-    /** After the clock has stepped back, heartbeats from the future would raise the question again at each check. */
+    /** Moves future heartbeats to now. After the clock has stepped back, they would look like a gap at every check. */
     void forgetFutureHeartbeats() {
         sql.execute("UPDATE heartbeats SET checked_at = LEAST(checked_at, UTC_TIMESTAMP(6)), at = UTC_TIMESTAMP(6)"
                 + " WHERE at > UTC_TIMESTAMP(6)");
     }
 
-    /** An instance of the old database may confirm cancels until its lease ends. */
+    /** Records that an instance on the old database may still confirm cancels for one lease from now. */
     void otherMayCancelFor(Duration lease) {
         row.setOldBefore(DatabaseClock.read(sql).plus(lease));
     }
 
-    /** Begins that epoch on this server, with every open refund in doubt. */
+    /** Accepts this server in a new epoch. Every open refund is then in doubt: treated as if it may have been sent. */
     void adopt(long epoch, DatabaseWatch.Settings settings) {
         if (state() == State.QUESTIONED) {
             row.setOldBefore(row.getSilentUntil().plus(settings.lease()));
@@ -208,14 +226,14 @@ final class Identity {
         moveHere();
     }
 
-    /** Lets sends go on, and saves the row. */
+    /** Clears the mark that stops all sends, and saves the row. */
     void settle() {
         row.setUnadopted(false);
         closeQuestion();
         save();
     }
 
-    /** Records this server as the one that the tables live on. Returns whether that was another. */
+    /** Records the present server as the one that the tables live on. Returns whether the server has changed. */
     boolean moveHere() {
         boolean moves = !server.equals(row.getServer());
         row.setServer(server);

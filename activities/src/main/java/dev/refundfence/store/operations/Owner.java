@@ -3,31 +3,31 @@ package dev.refundfence.store.operations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database that the refunds of a Temporal namespace are in. This is kept outside the database, so that it survives what that loses.
+ * Temporal's record of the database that owns a namespace's refunds. It is kept outside that database, so that it
+ * survives a failover or a restore, and shows what these have lost.
  *
  * @param tables the schema's name and the id that was generated with its tables; a copy has the same
  * @param server the name of its server
- * @param epoch how often an operator has adopted it
- * @param instance the process whose heartbeat this is
- * @param beat a heartbeat of that process, which the database has confirmed
- * @param transfers how many bank transfers operators have recorded; no provider could say which are lost
- * @param challenged whether an unadopted database asks if the owner is still in use. An instance of the owner must answer with a new
- *     heartbeat before it renews its lease.
+ * @param epoch how often an operator has adopted it, that is accepted it after a possible loss of commits
+ * @param instance the process that wrote this record
+ * @param beat a value of that process's heartbeat counter, which the database has committed
+ * @param transfers how many bank transfers operators have recorded. No provider could tell us of a lost one
+ * @param challenged whether an unadopted database asks if the owner is still in use. An instance of the owner must
+ *     answer with a new heartbeat before it sends again
  */
 public record Owner(
         String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged) {
 
-    /** Where the owner is kept. Implementations are thread-safe, and throw {@link UnavailableException}. */
+    /** Stores the record. Implementations are thread-safe, and throw {@link UnavailableException}. */
     public interface Registry {
 
-        /** The current record. */
         Entry read();
 
         /** Writes the record unless it has changed since {@code read}. Returns true only if it was written. */
         boolean replace(Entry read, Owner owner);
     }
 
-    /** {@code owner} is null if none is recorded. {@code version} is the registry's own. */
+    /** The result of a read. {@code owner} is null if none is recorded; {@code version} is for compare-and-set. */
     public record Entry(@Nullable Owner owner, @Nullable Object version) {}
 
     /** The registry cannot be read or written. */
@@ -39,12 +39,12 @@ public record Owner(
         }
     }
 
-    /** This record as a challenge, with at least that many transfers. */
+    /** A copy with {@code challenged} set, and with a count of at least {@code knownTransfers}. */
     Owner challenge(long knownTransfers) {
         return new Owner(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true);
     }
 
-    /** Tables and server, for people. */
+    /** Names the schema and the server, for messages. */
     public String database() {
         return tables + " on server " + server;
     }

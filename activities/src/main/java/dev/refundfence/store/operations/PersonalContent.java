@@ -53,8 +53,8 @@ public final class PersonalContent {
     private static final RefundJobs REFUND = REFUND_JOBS.as("any_refund");
     private static final ReviewResolutions PROPOSAL = REVIEW_RESOLUTIONS.as("proposal");
 
-    // Applies to all rows of the payment. Example: a second refund of 30.00 is in review as a possible duplicate. The
-    // operator needs the reason of the first refund, although that one has succeeded long ago.
+    // While this holds, no text about the payment is erased. Example: a second refund of 30.00 is in review as a
+    // possible duplicate. The operator needs the reason of the first refund, although that one succeeded long ago.
     private static final Condition PAYMENT_IS_IN_USE = DSL.or(
             // Every open refund reserves its amount.
             PAYMENTS.RESERVED_MINOR.gt(0L),
@@ -127,7 +127,7 @@ public final class PersonalContent {
                                     BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
                                     BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
                                     BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)),
-                            // The check finds no payment for a duplicate or malformed line.
+                            // A duplicate or malformed line has no payment in its verdict, so it is linked by its key.
                             link(
                                     List.of(REFUND_JOBS, BATCHES),
                                     IS_REFUNDS_PAYMENT,
@@ -265,7 +265,7 @@ public final class PersonalContent {
         return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
-    // As a count, so that the server looks each row up. For EXISTS it may first read the whole table.
+    // EXISTS, written as a count so that the server uses the index. For EXISTS it may first read the whole table.
     private static Condition exists(List<Table<?>> tables, Condition... which) {
         return DSL.field(DSL.selectCount().from(tables).where(which)).gt(DSL.inline(0));
     }

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores each provider's pause, lock-out, rate limit and last top-up. Every claim and begin-call reads the pause, so it stops each send that
- * has not begun. Operators' changes go to the audit log. Thread-safe.
+ * Stores each provider's pause, lock-out, rate limit and last top-up. The pause is read before every send, so it stops
+ * each send that has not begun. Operators' changes go to the audit log. Thread-safe.
  */
 public final class ProviderControls {
 
@@ -46,7 +46,8 @@ public final class ProviderControls {
      * @param pauseReason free text; null unless sends are paused
      * @param callsPerSecond the rate limit set by an operator; null if the configured one applies
      * @param changedBy who last paused or resumed sends, or else who made the first change; null if never changed
-     * @param changedAt when that was, which is the version that a resume names; null if never changed
+     * @param changedAt when that was. A resume must quote it, so that it lifts only the pause that was seen; null if
+     *     never changed
      */
     public record ProviderControl(
             String provider,
@@ -56,7 +57,6 @@ public final class ProviderControls {
             @Nullable String changedBy,
             @Nullable Instant changedAt) {
 
-        /** The controls of a provider that were never changed. */
         static ProviderControl untouched(String provider) {
             return new ProviderControl(provider, false, null, null, null, null);
         }
@@ -120,7 +120,7 @@ public final class ProviderControls {
             record(sql, Kind.PAUSE, provider, by);
             setPaused(sql, row, true, by);
         } else if (resumes && row.getSendsPaused()) {
-            // The application's own pauses have no other entry in the audit log.
+            // Quote the pause, because one that the application has set has no entry of its own in the audit log.
             record(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
             setPaused(sql, row, false, by);
         }
@@ -135,7 +135,7 @@ public final class ProviderControls {
         return read(sql, provider);
     }
 
-    /** Records that the merchant's balance at the provider is topped up. The sweep then releases its {@link LowBalances}. */
+    /** Records a top-up of the merchant's balance at the provider. The sweep then releases the waiting refunds. */
     public void reportTopUp(String provider, By by) {
         transactions.write(sql -> {
             ProviderControlsRecord row = lock(sql, provider, by);
@@ -151,7 +151,7 @@ public final class ProviderControls {
     }
 
     /**
-     * Pauses sends in the application's own name. An existing pause keeps its reason.
+     * Pauses sends automatically, for example after refused credentials. An existing pause keeps its reason.
      *
      * @return whether this call paused them
      */
@@ -170,11 +170,14 @@ public final class ProviderControls {
         return TransactionResult.commit(true);
     }
 
-    /** Keeps all instances from calling a provider that has locked the account out from now on. Extends a present lock-out. */
+    /**
+     * Records that the provider refuses all our calls for {@code length} from now, so that no instance calls it
+     * meanwhile. A lock-out that ends later is kept.
+     */
     public void lockOut(String provider, Duration length) {
         transactions.write(sql -> {
             Instant until = DatabaseClock.read(sql).plus(length);
-            // The old time of change restarts no time limit.
+            // A new row is dated 1970, because refunds' time limits count anew from a recent changed_at.
             return PlainSql.execute(
                     sql,
                     "INSERT INTO provider_controls (provider, changed_by, changed_at, locked_until) VALUES (?, ?, '1970-01-01', ?)"
@@ -199,7 +202,7 @@ public final class ProviderControls {
                 sql.fetchValue(PROVIDER_CONTROLS.LOCKED_UNTIL, PROVIDER_CONTROLS.PROVIDER.eq(provider))));
     }
 
-    // The first change creates the row; later inserts change nothing.
+    // Locks the provider's row, and creates it first if it is missing.
     private static ProviderControlsRecord lock(DSLContext sql, String provider, By by) {
         var insert = sql.insertInto(PROVIDER_CONTROLS)
                 .set(PROVIDER_CONTROLS.PROVIDER, provider)

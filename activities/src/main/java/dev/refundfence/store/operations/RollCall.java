@@ -19,14 +19,16 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeats of all instances, as one check has read them. An instance that was running when the database server stopped may be
- * the only one to know of a lost commit. So after a restart, sends wait until each has checked again, or has stayed away for a lease.
+ * The heartbeats of all instances, as one check has read them. An instance that was running when the database server
+ * stopped may be the only one to know of a lost commit. So after a restart, sends wait until each has checked again, or
+ * has stayed away for a lease (the time for which an instance may send after a check).
  *
- * @param serverStart {@link Witnesses#SERVER_START}
- * @param firstReached when this process first reached the server after that start, which may have been followed by a long recovery
+ * @param serverStart when the database server started, in seconds since 1970
+ * @param firstReached when this process first reached the server after that start, which may have been followed by a
+ *     long recovery
  * @param others the last heartbeat of each other instance that is not known to have ended
  * @param lastBeat the newest heartbeat of any instance, running or not; null if there has never been one
- * @param lastChecked the newest one that was made while Temporal took reads and writes; null likewise
+ * @param lastChecked the newest heartbeat that was made while Temporal was available; null if there is none
  * @param now the database's time
  * @param flushes whether the server flushes each commit to its disk
  */
@@ -40,7 +42,7 @@ record RollCall(
         Instant now,
         boolean flushes) {
 
-    /** {@code last}: this process's previous one; null if none. */
+    /** Reads the heartbeats. {@code last} is the result of this process's previous check, and null at its first. */
     static RollCall take(DSLContext sql, String self, Settings settings, @Nullable RollCall last) {
         Record server = sql.fetchSingle("SELECT " + Witnesses.SERVER_START + ", @@innodb_flush_log_at_trx_commit = 1");
         long serverStart = server.get(0, Long.class);
@@ -86,7 +88,10 @@ record RollCall(
         return time != null && time.getEpochSecond() < serverStart;
     }
 
-    /** Null unless commits may be lost together with a witness that is known to be gone. */
+    /**
+     * A loss that a restart of the server may have caused, and that cannot be ruled out because whoever would have
+     * noticed it is gone: an instance that has not come back, or Temporal's record. Null if there is none.
+     */
     @Nullable
     Loss unseenLoss(boolean temporalHasNoRecord) {
         if (isOver() && !missing().isEmpty() && (settings.diskMayLag() || !flushes)) {
@@ -102,10 +107,11 @@ record RollCall(
     }
 
     /**
-     * The start of a gap in which the database may have been restored or replaced unnoticed; null if there is no such gap.
+     * The start of a gap in the heartbeats, in which the database may have been restored or replaced unnoticed; null if
+     * there is no such gap.
      *
-     * @param hasBeaten whether this process has left a heartbeat before. That does not excuse a gap, because the process may have been cut
-     *     off while others went on.
+     * @param hasBeaten whether this process has left a heartbeat before. That does not excuse a gap, because the
+     *     process may have been cut off while others went on.
      */
     @Nullable
     Instant silentSince(boolean hasBeaten, boolean temporalHasNoRecord) {
@@ -113,7 +119,7 @@ record RollCall(
             return null;
         }
         Instant checked = Objects.requireNonNullElse(lastChecked, lastBeat);
-        // This may be an old primary that was cut off for long: the lost record may have named its successor.
+        // Temporal has lost its record, which may have named a successor to this server while it was cut off.
         if (temporalHasNoRecord && checked.plus(settings.maxHeartbeatGap()).isBefore(now)) {
             return checked;
         }
@@ -127,7 +133,10 @@ record RollCall(
         return endedWithoutTemporal || gap.compareTo(settings.maxHeartbeatGap()) > 0 ? lastBeat : null;
     }
 
-    /** Marks the instances as gone that have been silent for a lease. A frozen one may hold its row's lock, and is left for a later check. */
+    /**
+     * Marks the instances that have been silent for a lease as gone. A frozen instance may hold its row's lock, so
+     * locked rows are left for a later check.
+     */
     void close(DSLContext sql) {
         Map<String, Instant> silent = silentSinceBefore(aLeaseAgo());
         if (!isOver()) {

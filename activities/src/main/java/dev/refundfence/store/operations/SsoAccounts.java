@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SsoAccounts {
 
-    // No token tells of an account that was deleted.
+    // The issuer does not tell us when an account is deleted, so its roles expire after this time.
     private static final Duration REMEMBERED = Duration.ofDays(7);
 
     private final Transactions reads;
@@ -39,7 +39,7 @@ public final class SsoAccounts {
      */
     public record Claims(String subject, String person, List<String> roles, Instant issuedAt) implements Serializable {}
 
-    /** Two pools, so that known tokens work while writes are blocked. */
+    /** Reads and writes use separate connection pools, so that known tokens still work while writes are blocked. */
     public SsoAccounts(Transactions reads, Transactions writes, String issuer) {
         this.reads = reads;
         this.writes = writes;
@@ -47,8 +47,9 @@ public final class SsoAccounts {
     }
 
     /**
-     * Records the claims if they are the newest, and returns those of their roles that the newest have too. Null if the account has had
-     * roles as another person: under a second name it could approve its own proposals.
+     * Stores the claims if they are the account's newest. Returns the roles that both these claims and the newest have.
+     * Returns null if the account was recorded as another person's, because under a second name it could approve its
+     * own proposals.
      */
     public @Nullable List<String> rolesStillHeld(Claims claims) {
         Condition account = SSO_ACCOUNTS.ISSUER.eq(issuer).and(SSO_ACCOUNTS.SUBJECT.eq(Sha256.hex(claims.subject())));
@@ -75,7 +76,10 @@ public final class SsoAccounts {
         return newest.getPerson().equals(claims.person()) ? common(newest, claims) : null;
     }
 
-    /** Returns whether the row has changed. Of two tokens from the same second, the one with fewer roles counts. */
+    /**
+     * Copies newer claims into the row, and returns whether it has changed. Of two tokens from the same second, only
+     * the roles that both have are kept.
+     */
     private static boolean update(SsoAccountsRecord row, Claims claims) {
         boolean isNewer = claims.issuedAt().isAfter(row.getIssuedAt());
         String roles = String.join(",", isNewer ? claims.roles() : common(row, claims));
@@ -91,7 +95,7 @@ public final class SsoAccounts {
         return roles(row.getRoles()).filter(claims.roles()::contains).toList();
     }
 
-    /** The roles of all accounts of this person, as heard within the last week; empty if there is none. */
+    /** The roles of all accounts of this person, from tokens of the last week; empty if there is none. */
     public Set<String> rolesOf(String person) {
         return reads
                 .read(sql -> sql.select(SSO_ACCOUNTS.ROLES)

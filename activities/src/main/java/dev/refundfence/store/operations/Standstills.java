@@ -44,28 +44,32 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the provider accounts whose refunds stand still, and the stuck batches. The desk's banner, the metric and the alert all rest on this definition.
+ * Finds the provider accounts whose refunds stand still, and the stuck batches. The desk's banner, the metric and the
+ * alert all rest on this definition.
  *
- * <p>An account stands still if one of its refunds has waited for {@link #PATIENCE}, and the provider has answered no send in that time.
- * For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one waits. One refund behind a pause is. The
- * cause is determined only afterwards, so a fault that nobody has foreseen is reported too.
+ * <p>An account stands still if one of its refunds has waited for {@link #PATIENCE}, and the provider has answered no
+ * send in that time. For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one
+ * waits. A single refund that waits behind a pause is one. The cause is determined only afterwards, so a failure that
+ * nobody has foreseen is reported too.
  *
- * <p>A backlog also moves while its refunds stop for causes of their own, such as 500 payments that are not captured yet. A provider that
- * answers look-ups, but every send with HTTP 500, does not move it.
+ * <p>Refunds that stop for causes of their own, such as 500 payments that are not captured yet, are no standstill. A
+ * provider that answers look-ups, but every send with HTTP 500, causes one.
  *
- * <p>A check reads both ends of each queue, and at most the claims and replies of the last {@link #PATIENCE} or since a refund's last two
- * calls. Thread-safe.
+ * <p>A check is cheap: it samples both ends of each queue, and reads only recent claims and replies. Thread-safe.
  */
 public final class Standstills {
 
-    /** Longer than a restart or a takeover, and short enough for an alert within five minutes. */
+    /**
+     * How long refunds may wait without progress. It is longer than a restart or the takeover of a claim, and short
+     * enough for an alert within five minutes.
+     */
     public static final Duration PATIENCE = Duration.ofMinutes(2);
 
     // The front of a queue has the refunds that have waited longest, and its back has those that were just tried.
     private static final int ROWS_AT_EACH_END = 10;
 
     private static final List<String> NO_ANSWER = List.of("unknown", "not_sent");
-    // Enough for two sends and the look-ups after each.
+    // How many of a refund's newest claims are read: enough for two sends and the look-ups after each.
     private static final int CLAIMS_READ = 12;
     private static final Set<ReviewReason> OUTAGES =
             Set.of(ReviewReason.PROVIDER_UNREACHABLE, ReviewReason.INTERNAL_FAULT);
@@ -82,9 +86,8 @@ public final class Standstills {
     private final Supplier<@Nullable Cause> obstacle;
 
     /**
-     * {@code accounts}: the merchant account that this process is configured for, by provider; null where it has none.
-     *
-     * @param obstacle see {@link DatabaseWatch#obstacle}
+     * @param accounts the configured merchant account by provider; null for a provider that is not configured
+     * @param obstacle why the database or Temporal keeps this instance from sending; null if neither does
      */
     public Standstills(
             Transactions transactions,
@@ -97,27 +100,33 @@ public final class Standstills {
 
     /** Why refunds stand still; the first that applies is reported. The first five come from {@link DatabaseWatch#obstacle}, and hold for all providers. */
     public enum Cause implements Worded {
-        /** The database has taken no heartbeat lately. Ends by itself when the database is back. */
+        /** This instance cannot write to the database. Ends by itself when the database is back. */
         DATABASE_UNREACHABLE,
-        /** Temporal has not confirmed lately that this database is the one in use, or takes no heartbeat. Ends by itself when Temporal is back. */
+        /** This instance cannot check its database against Temporal's record. Ends when Temporal is back. */
         TEMPORAL_UNREACHABLE,
-        /** The database has restarted, and other instances have yet to look for their commits. Ends by itself within a lease. */
+        /**
+         * The database has restarted, and other instances must first check that it lost none of their commits. Ends by
+         * itself, usually within 20 seconds.
+         */
         DATABASE_RESTARTED,
         /** The heartbeats have a gap, and an approver must say whether the database was restored meanwhile. */
         RESTORE_QUESTION_OPEN,
         /** The database may have lost commits, and an operator must adopt it. */
         DATABASE_NOT_ADOPTED,
-        /** A failover may have lost reports of money that no read would show. Two operators close that gap. */
+        /**
+         * A failover may have lost webhooks about refunds or disputes, so refunds are held until two operators accept
+         * that risk.
+         */
         WEBHOOK_GAP,
         /** An operator or the application has paused the provider's sends. */
         PAUSED,
-        /** The provider takes no call of the account for a time that it has named. */
+        /** The provider refuses all calls of the account for a time, because we called too often. */
         LOCKED_OUT,
         /** This instance is not configured for the refunds' provider or account. */
         NOT_CONFIGURED,
         /** Calls are made, and get no usable answer. */
         PROVIDER_UNREACHABLE,
-        /** The dispatcher admits refunds, and no workflow claims them. */
+        /** The dispatcher releases refunds, but no Temporal workflow picks them up. */
         WORKFLOWS_NOT_RUNNING,
         /** A batch makes no progress, see {@link Report#stuckBatches}. This cause has no provider. */
         BATCH_STUCK,
@@ -137,7 +146,7 @@ public final class Standstills {
      */
     public record Report(List<Standstill> standstills, Map<String, Duration> queueWaits, List<Long> stuckBatches) {
 
-        /** Nothing waits. */
+        /** A report without any finding. */
         public static final Report EMPTY = new Report(List.of(), Map.of(), List.of());
     }
 
@@ -177,7 +186,10 @@ public final class Standstills {
         });
     }
 
-    /** Held refunds are in no queue. Their wait is reported at once, because only operators can end it. */
+    /**
+     * One standstill for each provider whose refunds are held because a failover may have lost webhooks. Held refunds
+     * are in no queue. They are reported at once, because only operators can end their wait.
+     */
     private static List<Standstill> heldForWebhookGaps(DSLContext sql) {
         String cause = Waits.cause(Hold.WEBHOOK_GAP);
         return sql.select(REFUND_JOBS.fields())
@@ -187,7 +199,10 @@ public final class Standstills {
                 .map(row -> new Standstill(row.getProvider(), Cause.WEBHOOK_GAP, Jobs.key(row)));
     }
 
-    /** A refund that has waited since then, while the provider has answered no call of the kind that it waits for; null if there is none. */
+    /**
+     * Finds a refund that has waited since that time for a send or a look-up, while the provider has answered no such
+     * call for any refund. Null if there is none.
+     */
     private static @Nullable Waiting stuck(DSLContext sql, Account account, List<Waiting> sample, Instant since) {
         for (NextAction kind : NextAction.values()) {
             Optional<Waiting> stuck = sample.stream()
@@ -206,7 +221,7 @@ public final class Standstills {
         return null;
     }
 
-    /** A refund whose last two calls of that kind got no answer, while no other such call has got one either. */
+    /** Finds a refund whose last two calls of this kind got no answer, if no other refund's call got one either. */
     private static Optional<Waiting> unanswered(
             DSLContext sql, Account account, List<Waiting> sample, NextAction kind, Instant since) {
         Function<Waiting, Instant> begun =
@@ -231,7 +246,8 @@ public final class Standstills {
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()));
     }
 
-    // Reads backwards, and stops at the first answer or at the first observation that is too old.
+    // Whether the provider has answered such a call since that time. Reads the observations from the newest, and stops
+    // at the first that is an answer or is too old.
     private static boolean hasAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
         // Look-ups go on during a pause, so their answers do not show that sends move.
         List<String> kinds = kind == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
@@ -288,7 +304,7 @@ public final class Standstills {
             return row.getNextAction().equals(kind.word());
         }
 
-        // A look-up that has found the refund has stored the provider's id, and so has answered its sends.
+        // If the refund has the provider's id, a look-up has found it, and its unanswered sends no longer count.
         boolean isUnansweredTwice(NextAction kind) {
             return (kind != NextAction.SEND || row.getProviderRefundId() == null)
                     && lastTwoCalls(kind).stream().filter(Waiting::isUnanswered).count() == 2;
@@ -305,13 +321,15 @@ public final class Standstills {
             return Worded.parse(Lane.class, row.getLane());
         }
 
-        // Not by due_at: each admission sets that anew, so a refund that no workflow claims would never look overdue.
+        // Does not use the column due_at, which the dispatcher moves each time it releases the refund. By that column,
+        // a refund that no workflow picks up would never look overdue.
         boolean isDueSince(Instant time) {
             Instant due = Jobs.dueAt(row);
             return due != null && due.isBefore(time);
         }
 
-        // A refund that is retried is never due for long, because each try gives it a new due time.
+        // Whether an outage has kept the refund retrying since that time. Each retry sets a new due time, so such a
+        // refund never looks overdue.
         boolean isInOutageSince(Instant time) {
             StopReason stop = Waits.stopReason(row.getWaitsFor());
             return stop != null
@@ -325,8 +343,8 @@ public final class Standstills {
                     || claims.stream().anyMatch(Waiting::isUnanswered);
         }
 
-        // A provider without keys has answered a look-up if it showed the payment's total, even one that does not tell
-        // the outcome yet.
+        // At a provider without idempotency keys, a look-up reads the payment's refunded total. Getting that total
+        // counts as an answer, even if the refund's outcome is still unknown.
         private static boolean isUnanswered(RefundAttemptsRecord claim) {
             return "unknown".equals(claim.getOutcome())
                     && (claim.getKind().equals(NextAction.SEND.word()) || claim.getRefundedMinor() == null);

@@ -1,4 +1,7 @@
-/** Provider controls, adoption of a database server, standstills, backlog counts and the audit of our records. */
+/**
+ * What keeps the installation running: failover detection, provider controls, standstills, backlog counts, consistency
+ * checks, sign-on accounts and the erasure of personal content.
+ */
 @NullMarked
 package dev.refundfence.store.operations;
 

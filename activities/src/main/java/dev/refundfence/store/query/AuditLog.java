@@ -27,10 +27,13 @@ public final class AuditLog {
      *
      * @param id unique in the log; it says nothing about the order
      * @param action a stable word, listed in docs/how-to/desk.md
-     * @param scope null unless it concerns one refund, named by {@code operationKey}, or one payment, named by {@code paymentId}
-     * @param amountMinor what the action books, or else what was ordered; null, like {@code currency}, if it concerns no money
+     * @param scope null unless it concerns one refund, named by {@code operationKey}, or one payment, named by
+     *     {@code paymentId}
+     * @param amountMinor what the action books, or else the requested amount; null, like {@code currency}, if it
+     *     concerns no money
      * @param detail what was done, such as a resolution's word or a provider's name
-     * @param reason the operator's own words, as is {@code evidence}
+     * @param reason why the operator did it, in their own words
+     * @param evidence what the operator has checked, in their own words
      */
     public record Entry(
             long id,
@@ -83,7 +86,7 @@ public final class AuditLog {
                 .fetchInto(Entry.class));
     }
 
-    // Left to itself, the server may read and sort the whole log.
+    // The index is forced, because otherwise the server may read and sort the whole log.
     private static String index(Filter filter) {
         if (filter.operationKey() != null) {
             return "ix_operator_actions_refund";

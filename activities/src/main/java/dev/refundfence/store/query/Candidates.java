@@ -22,13 +22,15 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refunds that a filter may select, newest first, in windows of a bounded size. No index can serve every
- * combination of filters, and each index slows every refund. So one statement reads one window, whatever matches.
+ * The refunds that a search must examine, newest first, cut into windows of a bounded size. No index can serve every
+ * combination of filters, and each further index would slow every refund. So a statement examines only one window,
+ * however few of its rows match.
  *
- * @param ranges contain all matches; a window has at most about {@code size} rows of each
+ * @param ranges index ranges that together contain all matches
  * @param time the column that orders the ranges' rows
  * @param id the refund's id in those rows, which breaks ties
- * @param period the part of each range that can match
+ * @param period limits each range to the filter's period
+ * @param size about how many rows of each range are in one window
  */
 record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condition period, int size) {
 
@@ -49,16 +51,16 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
      */
     record Window(Table<?> table, @Nullable PageCursor last) {}
 
-    /** Rows that {@code index} has in the order of their time, or that are few enough to sort. */
+    /** A range of one index. Its rows are in the order of their time there, or are few enough to sort. */
     record Range(Table<?> index, Condition condition) {
 
-        /** In the index of {@code refund_jobs} that has this name. */
+        /** A range of the index of {@code refund_jobs} that has this name. */
         Range(String index, Condition condition) {
             this(REFUND_JOBS.forceIndex(index), condition);
         }
     }
 
-    /** {@code wanted}: the whole filter as a condition. */
+    /** Chooses the narrowest index ranges for the filter. {@code wanted} is the whole filter as a condition. */
     static Candidates of(RefundFilter filter, @Nullable SearchText text, Condition wanted) {
         RefundFilter.Ids ids = filter.ids();
         if (ids.paymentId() != null || ids.providerRefundId() != null || ids.bankReference() != null) {
@@ -82,13 +84,14 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
                 : byRequest(filter, narrower, SCATTERED);
     }
 
-    // A refund that was booked in the period may have been requested at any time before.
+    // Orders by the time of the request. A filter on the time of booking gives no lower bound for that time, because a
+    // refund may have been requested long before it was booked.
     private static Candidates byRequest(RefundFilter filter, List<Range> ranges, int size) {
         Condition period = within(REFUND_JOBS.CREATED_AT, filter.givenBack() ? null : filter.from(), filter.until());
         return new Candidates(ranges, REFUND_JOBS.CREATED_AT, REFUND_JOBS.ID, period, size);
     }
 
-    // Left to itself, the server may read all of the caller's refunds because that saves it a sort.
+    // The index is forced, because otherwise the server may read all of the caller's refunds to save a sort.
     private static String index(RefundFilter.Ids ids) {
         if (ids.paymentId() != null) {
             return "ix_refund_jobs_payment";
@@ -98,8 +101,8 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
 
     private static List<Range> narrower(RefundFilter filter) {
         Condition scope = filter.scope() == null ? null : REFUND_JOBS.SCOPE.eq(filter.scope());
-        // Nearly all refunds have succeeded, so that state narrows nothing. A caller's list uses it all the same, to
-        // get full pages.
+        // Nearly all refunds have succeeded, so an index on that state narrows nothing. One caller's list still uses
+        // it, because its pages are then full.
         if (filter.states().isEmpty() || (scope == null && filter.states().contains(RefundState.SUCCEEDED))) {
             return scope == null ? List.of() : List.of(new Range("ix_refund_jobs_scope", scope));
         }

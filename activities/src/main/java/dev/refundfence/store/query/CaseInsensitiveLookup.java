@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class CaseInsensitiveLookup {
 
-    // Only ids that were made to differ in case alone need more.
+    // A safety limit. It is reached only if very many stored ids differ from the text in little but their case.
     private static final int MAX_READS = 100;
 
     private CaseInsensitiveLookup() {}
 
-    /** An index must begin with the columns that {@code prefix} fixes, followed by {@code column}. */
+    /**
+     * The values of {@code column} that equal {@code text} in any case. An index must begin with the columns that
+     * {@code prefix} fixes, followed by {@code column}.
+     */
     static Set<String> spellings(DSLContext sql, TableField<?, String> column, Condition prefix, String text) {
         Set<String> found = new HashSet<>();
         String from = upperCase(text);

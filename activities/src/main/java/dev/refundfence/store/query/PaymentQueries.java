@@ -66,7 +66,7 @@ public final class PaymentQueries {
         });
     }
 
-    /** A payment, and the time of what makes it worth a look. */
+    /** A payment that operators should look at, with the time of the dispute report or refund that is the reason. */
     public record Noted(String scope, String paymentId, Instant at) {}
 
     /**
@@ -90,7 +90,10 @@ public final class PaymentQueries {
                 .fetch(Records.mapping(Noted::new)));
     }
 
-    /** The payment whose refund from outside has ended the account's {@code only-refunder}; null if that holds or is not declared. */
+    /**
+     * The payment with the newest outside refund that contradicts the setting {@code only-refunder}, by which nobody
+     * else refunds on this account. Null if there is no such refund, or the setting is off.
+     */
     public @Nullable Noted againstOnlyRefunder(String provider, String account, AccountTerms terms) {
         return transactions
                 .read(sql -> Optional.ofNullable(

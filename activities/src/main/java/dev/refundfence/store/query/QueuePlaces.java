@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueuePlaces {
 
-    /** Counting stops at this position, which stands for every place further back too. */
+    /** Counting stops at this position. A refund that is further back is reported with this position too. */
     public static final int MOST_COUNTED = 10_000;
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
 
-    /** {@code contracts}: by provider; null for one that is not configured. */
+    /** {@code contracts} returns a provider's contract by its name, or null if it is not configured. */
     public QueuePlaces(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
         this.transactions = transactions;
         this.contracts = contracts;

@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param evidence every observation, in the order of storing
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
- * @param hold the {@link Hold#word} of why it is held; null if it is not
- * @param stopReason the {@link StopReason#word} of why its calls do not reach the provider; null if nothing stops them
- * @param cancelRequested whether its caller has cancelled it after a failover, so that it is neither sent nor paid by transfer
+ * @param hold the {@link Hold#word} of the reason for which it is held; null if it is not
+ * @param stopReason the {@link StopReason#word} of the reason why its calls do not reach the provider; null if nothing
+ *     stops them
+ * @param cancelRequested whether its caller has cancelled it after a failover, so that it is neither sent nor paid by
+ *     transfer
  * @param requestedBy the operator who asked for it; null if its caller did
  */
 public record RefundDetails(
@@ -42,8 +44,8 @@ public record RefundDetails(
     }
 
     /**
-     * The row of {@code refund_jobs}. {@code movedMinor} is the booked amount, which may differ from the ordered one;
-     * null if nothing was booked. {@code movedCurrency} is null unless it differs from the ordered currency.
+     * The row of {@code refund_jobs}. {@code movedMinor} is the booked amount, which may differ from the requested one;
+     * null if nothing was booked. {@code movedCurrency} is null unless it differs from the requested currency.
      * {@code batchId} is null for a single refund.
      */
     public record Refund(
@@ -76,7 +78,10 @@ public record RefundDetails(
         }
     }
 
-    /** A row of {@code refund_attempts}. At a provider without keys, {@code refundedMinor} is the total that it has read, and {@code paymentRead} that reply; else both are null. */
+    /**
+     * A row of {@code refund_attempts}. At a provider without idempotency keys, {@code refundedMinor} is the payment's
+     * refunded total as this claim read it, and {@code paymentRead} is that reply. Otherwise both are null.
+     */
     public record Claim(
             long attempt,
             String kind,
@@ -117,7 +122,14 @@ public record RefundDetails(
             @Nullable String reviewReason,
             Instant at) {}
 
-    /** A row of {@code review_resolutions}. {@code effect}: what it does to the money, as {@code book 15.00 EUR}; the next three components are its parts, and null for the request of a refund. {@code status}: waiting, requested (a waiting send), applied, rejected or outdated. */
+    /**
+     * An operator's proposal or decision: a row of {@code review_resolutions}.
+     *
+     * @param status waiting, requested (a refund that needs an approval before its send), applied, rejected or outdated
+     * @param effect what it does to the money, such as {@code book 15.00 EUR}
+     * @param effectKind the first part of {@code effect}. Like the amount and currency that follow, it is null for an
+     *     operator's refund request
+     */
     public record Resolved(
             long id,
             @Nullable Long attempt,

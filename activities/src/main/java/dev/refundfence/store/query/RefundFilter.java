@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * Selects refunds. A null component selects all, and so does an empty set.
  *
  * @param text an operation key, a payment's id (ours or the provider's), a provider key, a provider's refund id, a bank
- *     reference, an ordered amount in major units, or the number at the end of an operation key or a payment's id, if what
- *     stands before it is common among the newest refunds. Its case is ignored
- * @param currency the ordered currency
- * @param givenBack if true, only booked refunds that no other system has made, and the period is that of the booking; otherwise that of the request
+ *     reference, a requested amount in major units, or the number that a key or a payment's id ends in, such as 20377
+ *     for {@code order-20377}. Its case is ignored
+ * @param currency the requested currency
+ * @param givenBack whether to select only refunds that this service has paid. The period then applies to the time of
+ *     booking, and otherwise to the time of the request
  * @param from the period's start, inclusive
  * @param until the period's end, exclusive
  * @param ids what must match exactly
@@ -29,7 +30,9 @@ public record RefundFilter(
         @Nullable Instant until,
         Ids ids) {
 
-    /** A refund's ids, each null for all. {@code paymentId} is the caller's own, so it needs a filter with a {@code scope}. */
+    /**
+     * A refund's ids, each null for all. {@code paymentId} is the caller's own, so the filter must name the caller too.
+     */
     public record Ids(
             @Nullable String paymentId,
             @Nullable String providerRefundId,

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads refunds for operators and callers. No decision is based on these reads. Thread-safe. */
 public final class RefundQueries {
 
-    // The most rows in one list of the details. More than this indicates a fault; inspect the database then.
+    // The most rows in each list of a refund's details. Only a bug produces more; inspect the database then.
     private static final int MAX_DETAIL_ROWS = 1_000;
 
     /** The newest bank reference that the provider reported for a refund. */
@@ -67,7 +67,7 @@ public final class RefundQueries {
                 .fetchOne(RefundQueries::ordered));
     }
 
-    /** Selects the columns of a {@link RefundDetails.Refund} and of {@link #ordered}. */
+    /** Selects the columns that {@link #ordered} needs: the refund's row and its bank reference. */
     static SelectSelectStep<Record> selectRefund(DSLContext sql) {
         return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"));
     }
@@ -95,7 +95,10 @@ public final class RefundQueries {
         });
     }
 
-    /** The payment's refunds that are paid or may be: those of {@code firstMinor}, then closed ones, then the largest. */
+    /**
+     * The payment's refunds that are paid or may still be paid. Those with the amount {@code firstMinor} come first;
+     * then closed ones come before open ones, and larger before smaller.
+     */
     public List<RefundDetails.Refund> paidOrOpen(Scope scope, String paymentId, long firstMinor, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
@@ -124,8 +127,8 @@ public final class RefundQueries {
         var evidence = evidence(sql, jobId);
         var transitions = transitions(sql, jobId);
         var resolutions = resolutions(sql, REVIEW_RESOLUTIONS.JOB_ID.eq(jobId));
-        // The row is read last. A page with an old state and the newest history would never be told that it is out of
-        // date.
+        // Read the refund's row after its history. Otherwise the desk could show an old state beside the newest
+        // history, and would take that page for up to date.
         return new RefundDetails(
                 selectRefund(sql)
                         .from(REFUND_JOBS)
@@ -175,7 +178,7 @@ public final class RefundQueries {
                 .select(REVIEW_RESOLUTIONS.OUTFLOW_ID.as("outflow"))
                 .from(REVIEW_RESOLUTIONS)
                 .where(which)
-                // The newest is the one to approve, so the limit must not drop it.
+                // Read the newest first, so that the limit cannot drop the proposal that awaits approval.
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(MAX_DETAIL_ROWS)
                 .fetchInto(RefundDetails.Resolved.class)

@@ -33,8 +33,8 @@ public final class RefundSearch {
 
     private static final int EXPORT_PAGE = 2_000;
 
-    // An earlier refund that another system has made. It was never claimed, which spares most rows the subquery.
-    // With EXISTS in place of the count, the server may choose to read all transitions.
+    // Selects the refunds that another system made, and that a caller has only declared to us. They have attempt 0,
+    // which spares most rows the subquery. With EXISTS in place of the count, the server may read all transitions.
     private static final Condition IS_DECLARED = REFUND_JOBS
             .ATTEMPT
             .eq(0L)
@@ -52,14 +52,19 @@ public final class RefundSearch {
     }
 
     /**
-     * Matches, newest first.
+     * A page of matches, newest first.
      *
-     * @param next where the search goes on; null if nothing is left. A page that is not full has one if older refunds
-     *     were not searched yet
+     * @param next the cursor of the next page; null if all refunds were searched. A short or empty page can have one,
+     *     because each page searches only a bounded number of refunds
      */
     public record Page(List<Ordered> items, @Nullable PageCursor next) {}
 
-    /** The matches in one currency and state. {@code minor} counts what was booked, or else what was ordered. {@code declared}: whether other systems made them. */
+    /**
+     * The total of the matches in one currency and state.
+     *
+     * @param declared whether another system made these refunds
+     * @param minor the sum of the booked amounts, with the requested amount where nothing is booked
+     */
     public record Sum(String currency, RefundState state, boolean declared, long count, BigInteger minor) {
         private Sum plus(Sum other) {
             return new Sum(currency, state, declared, count + other.count, minor.add(other.minor));
@@ -74,7 +79,7 @@ public final class RefundSearch {
     /**
      * The sums of all matches, by currency. Takes seconds for a million refunds, and is no snapshot.
      *
-     * @param onlyIfQuick whether to return null instead if that takes more than one window
+     * @param onlyIfQuick whether to return null if more refunds must be searched than one statement examines
      */
     public @Nullable List<Sum> sums(RefundFilter filter, boolean onlyIfQuick) {
         Plan plan = transactions.read(sql -> Plan.of(sql, filter));
@@ -94,7 +99,7 @@ public final class RefundSearch {
         return List.copyOf(sums.values());
     }
 
-    /** Gives each match to {@code reader} once, newest first. No connection is held while it runs; this is no snapshot. */
+    /** Passes each match to {@code reader}, newest first. No connection is held while it runs. This is no snapshot. */
     public void forEach(RefundFilter filter, Consumer<Ordered> reader) {
         Plan plan = transactions.read(sql -> Plan.of(sql, filter));
         PageCursor next = null;
@@ -106,7 +111,7 @@ public final class RefundSearch {
         } while (next != null);
     }
 
-    /** The payments that have exactly this id, at their caller or at their provider. */
+    /** The payments whose id at the caller or at the provider is exactly {@code id}. */
     public List<StoredPayment> payments(String id) {
         return transactions.read(sql -> SearchText.payments(sql, Set.of(id)).stream()
                 .filter(payment -> VisibleCallers.include(payment.getScope()))
@@ -129,7 +134,10 @@ public final class RefundSearch {
                 .toList();
     }
 
-    /** {@code wanted} is the whole filter, so the choice of candidates changes only the speed. */
+    /**
+     * How one filter is searched. Each candidate is tested against {@code wanted}, the whole filter, so the choice of
+     * candidates affects only the speed.
+     */
     private record Plan(Candidates candidates, Condition wanted) {
 
         static Plan of(DSLContext sql, RefundFilter filter) {

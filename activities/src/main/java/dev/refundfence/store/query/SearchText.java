@@ -30,14 +30,15 @@ import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
 /**
- * Everything that a typed text may mean.
+ * The text of the desk's search box as SQL. The text may be an id, a bank reference or an amount, and all readings are
+ * searched.
  *
  * @param ranges the index ranges that contain all matches
  * @param matches selects the matches in {@code refund_jobs}
  */
 record SearchText(List<Range> ranges, Condition matches) {
 
-    // A sign or code, the whole part with or without grouping, the decimals, a sign or code.
+    // An amount in upper case without blanks, such as €15, EUR1.500,00 or 1,500YEN.
     private static final Pattern AMOUNT = Pattern.compile("(?:(?<before>[A-Z]{3})|[A-Z]{0,2}\\p{Sc})?"
             + "(?<number>\\d[\\d.,']{0,23})(?:YEN|(?:EURO|DOLLAR|POUND|FRANC)S?|(?<after>[A-Z]{3})|\\p{Sc})?");
     // As a customer writes it: 20377, #20377, order 20377.
@@ -72,8 +73,9 @@ record SearchText(List<Range> ranges, Condition matches) {
     }
 
     /**
-     * The text, the operation keys and payment ids that differ from it only in case, and for a number also the ids that end in it, such as
-     * {@code order-020377}. No index finds the end of an id, so the commonest prefixes of the newest refunds' keys and payments are tried.
+     * The ids that the text may mean: the text itself, stored keys and payment ids that differ from it only in case,
+     * and for a number such as 20377 also ids like {@code order-020377}. No index finds the end of an id, so the number
+     * is appended to the commonest prefixes among the newest refunds.
      */
     static Set<String> ids(DSLContext sql, String text) {
         Set<String> ids = anyCase(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
@@ -112,7 +114,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         return ids;
     }
 
-    /** The payments with one of these ids, ours or the provider's. */
+    /** The payments whose id at the caller or at the provider is one of these. */
     static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
         return sql.selectFrom(PAYMENTS)
                 .where(PAYMENTS.SCOPE.in(scopes(sql)), PAYMENTS.PAYMENT_ID.in(ids))
@@ -120,10 +122,10 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .fetch();
     }
 
-    // The unique keys of payments and refunds begin with the scope. There are few scopes, so no further index is
-    // needed.
+    // The names of all callers. The unique keys of payments and refunds begin with the caller, and there are few
+    // callers. So an id is found by listing them all, without a further index.
     static List<String> scopes(DSLContext sql) {
-        // MariaDB has no loose index scan of a primary key.
+        // One query for each caller, because SELECT DISTINCT would read the whole primary key in MariaDB.
         UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.SCOPE))
                 .from(PAYMENTS)
                 .where(PAYMENTS.SCOPE.gt(last))
@@ -133,7 +135,7 @@ record SearchText(List<Range> ranges, Condition matches) {
     }
 
     private static List<Long> named(DSLContext sql, String text, Set<String> keys) {
-        // Banks print the reference in groups.
+        // Banks print a reference with blanks between groups of digits, so it is also tried without them.
         Set<String> references = anyCase(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
         references.addAll(anyCase(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
         Select<Record1<Long>> named = jobs(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
@@ -143,7 +145,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         return sql.fetch(named).map(Record1::value1);
     }
 
-    /** The text, and its other spellings in a column that begins an index. */
+    /** The text, and the column's values that differ from it only in case. The column must begin an index. */
     private static Set<String> anyCase(DSLContext sql, TableField<?, String> column, String text) {
         Set<String> spellings = new HashSet<>(Set.of(text));
         spellings.addAll(CaseInsensitiveLookup.spellings(sql, column, DSL.noCondition(), text));
@@ -167,7 +169,7 @@ record SearchText(List<Range> ranges, Condition matches) {
 
     private record Amount(long minor, List<String> currencies) {}
 
-    /** "15" is 1500 in EUR and 15 in JPY. */
+    /** The amounts that the text may mean, in minor units. For example, "15" is 1500 in EUR and 15 in JPY. */
     private static List<Amount> amounts(String text) {
         Matcher typed = AMOUNT.matcher(withoutBlanks(text).toUpperCase(Locale.ROOT));
         if (!typed.matches()) {
@@ -188,7 +190,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         return amounts;
     }
 
-    /** Point and comma both group digits and begin the decimals somewhere, so "1,500" has two readings. */
+    /** The numbers that the digits may mean. Countries use point and comma differently, so "1,500" is 1500 or 1.5. */
     private static List<BigDecimal> numbers(String digits) {
         int last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
         Stream<String> whole = WHOLE.matcher(digits).matches() ? Stream.of(ungrouped(digits)) : Stream.empty();

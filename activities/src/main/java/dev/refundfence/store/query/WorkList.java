@@ -31,8 +31,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for a person: reviews, cases, proposals, returns, holds and low balances. The list has the {@link WaitingRefunds#MOST} oldest
- * entries of each cause and provider, and later ones move up as these are dealt with. Thread-safe.
+ * The desk's inbox of what waits for a person: reviews, cases, proposals, returned refunds, holds and low balances. It
+ * has the {@link WaitingRefunds#MOST} oldest entries of each cause and provider; later ones appear as these are dealt
+ * with. Thread-safe.
  */
 public final class WorkList {
 
@@ -48,7 +49,7 @@ public final class WorkList {
     private static final Field<Instant> SINCE = DSL.field(DSL.name("since"), REFUND_JOBS.WAITING_SINCE.getDataType());
     private static final Field<String> PROVIDER = DSL.field(DSL.name("provider"), String.class);
     private static final Field<String> REASON = DSL.field(DSL.name("reason"), String.class);
-    // The same as OpenReview.cause().
+    // An entry's cause in SQL. It must agree with OpenReview.cause().
     private static final Field<String> CAUSE = DSL.when(
                     DSL.field(DSL.name("awaiting_approval")).isNull().or(REASON.eq(DSL.inline(Reviews.HELD_APPROVAL))),
                     REASON)
@@ -67,7 +68,7 @@ public final class WorkList {
     public enum Order {
         /** The longest waiting first. */
         AGE,
-        /** By currency, then the largest first: no exchange rate is known. */
+        /** By currency, and within a currency the largest amount first. We know no exchange rates. */
         MONEY,
         CAUSE
     }
@@ -88,8 +89,8 @@ public final class WorkList {
     }
 
     /**
-     * A page of the entries that a resolution decides, the oldest first. The list moves up to {@code after}, so the pages reach any
-     * number of entries. Each filter is null for all.
+     * A page of the entries that operators can decide by a resolution, the oldest first. Unlike {@link #page}, this
+     * reaches any number of entries, because it reads from {@code after} on. A null filter selects all.
      */
     public List<OpenReview> decidable(
             @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
@@ -102,7 +103,7 @@ public final class WorkList {
                         .fetchInto(OpenReview.class));
     }
 
-    /** The refund's entry; null if it waits for nobody. */
+    /** The refund's entry in the list; null if the refund does not wait for a person. */
     public @Nullable OpenReview find(RefundKey key) {
         return transactions
                 .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
@@ -121,7 +122,10 @@ public final class WorkList {
                 .fetch(Records.mapping(Total::new)));
     }
 
-    /** Takes these returned refunds off the list, and changes nothing else. Skips other ids. Returns how many it took. */
+    /**
+     * Takes refunds whose money has come back off the list, and writes the audit log. Ids of other refunds are ignored.
+     * Returns how many were taken off.
+     */
     public int markHandled(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
