@@ -149,8 +149,8 @@ class ScaleTest {
                         "state", ofShop(Set.of(RefundState.FAILED), null, Ids.ANY),
                         "payment", RefundFilter.ofPayment(SHOP, "queued-a-7"),
                         "provider", ofShop(Set.of(), "other", Ids.ANY),
-                        "provider's id", ofShop(Set.of(), null, new Ids(null, "pending-a-7", null)),
-                        "bank reference", ofShop(Set.of(), null, new Ids(null, null, "74")))
+                        "provider's id", ofShop(Set.of(), null, new Ids(null, "pending-a-7", null, null)),
+                        "bank reference", ofShop(Set.of(), null, new Ids(null, null, "74", null)))
                 .forEach((name, filter) -> lists.put(
                         "a caller's refunds: " + name, () -> new RefundSearch(transactions).page(filter, null, PAGE)));
         return lists;

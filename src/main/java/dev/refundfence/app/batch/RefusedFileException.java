@@ -5,20 +5,14 @@ public final class RefusedFileException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final BatchProblem code;
-    private final long line;
 
+    /** {@code line} is numbered as in a spreadsheet: the header is line 1. */
     RefusedFileException(BatchProblem code, long line, String message) {
         super("line " + line + ": " + message);
         this.code = code;
-        this.line = line;
     }
 
     public BatchProblem code() {
         return code;
-    }
-
-    /** The number of the wrong line as a spreadsheet shows it; the header is line 1. */
-    public long line() {
-        return line;
     }
 }

@@ -7,7 +7,6 @@ import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Standing;
 import dev.refundfence.store.review.Subject;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,9 +73,6 @@ public final class ReviewService {
         ProblemCode code = refused.obstacle() == ResolutionAnswer.Obstacle.NOT_FOUND
                 ? RequestProblem.NOT_FOUND
                 : OperatorProblem.valueOf(refused.obstacle().name());
-        Duration retryAfter = refused.retryAfter();
-        return retryAfter == null
-                ? new ProblemException(code, refused.detail())
-                : new ProblemException(code, refused.detail(), retryAfter);
+        return new ProblemException(code, refused.detail(), refused.retryAfter());
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.app.text;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
@@ -39,19 +40,12 @@ public final class Cells {
                 .toList());
         rows.forEach(row ->
                 lines.add(columns.stream().map(name -> text(row.path(name))).toList()));
-        List<Integer> widths = new ArrayList<>();
-        for (int i = 0; i < columns.size(); i++) {
-            int column = i;
-            widths.add(lines.stream()
-                    .mapToInt(line -> line.get(column).length())
-                    .max()
-                    .orElse(0));
-        }
+        int[] widths = new int[columns.size()];
+        lines.forEach(line -> Arrays.setAll(widths, i -> Math.max(widths[i], line.get(i).length())));
         for (List<String> line : lines) {
             StringBuilder text = new StringBuilder("  ");
             for (int i = 0; i < line.size(); i++) {
-                text.append(line.get(i))
-                        .append(" ".repeat(widths.get(i) - line.get(i).length() + 2));
+                text.append(line.get(i)).append(" ".repeat(widths[i] - line.get(i).length() + 2));
             }
             out.println(text.toString().stripTrailing());
         }

@@ -127,8 +127,9 @@ class BatchFileTest {
             BatchFile file = new BatchFile(csv, SHOP);
 
             assertThat(catchThrowableOfType(RefusedFileException.class, () -> file.forEachRemaining(line -> {})))
-                    .extracting(RefusedFileException::code, RefusedFileException::line)
-                    .containsExactly(BatchProblem.TOO_MANY_LINES, 1_000_002L);
+                    .hasMessageStartingWith("line 1000002:")
+                    .extracting(RefusedFileException::code)
+                    .isEqualTo(BatchProblem.TOO_MANY_LINES);
         }
     }
 

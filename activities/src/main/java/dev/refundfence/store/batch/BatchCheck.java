@@ -144,10 +144,10 @@ final class BatchCheck {
             CheckedLine.refuse(
                     verdict,
                     LineResult.KEY_REPEATED,
-                    "operation_key: it stands in the file again with other values; give each refund its own key, or delete the wrong line");
+                    "operation_key: another line has this key with other values; give each refund its own key, or delete the wrong line");
         } else if (!firstOfEachMeaning.contains(line.getLine())) {
             verdict.setVerdict(Verdict.DUPLICATE.word());
-            verdict.setMessage("operation_key: an earlier line has the same key and values, and stands for both");
+            verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
         } else if (request.payment() == null) {
             checkRefund(request, payments.entry(request.paymentId()), verdict);
         } else {
@@ -188,7 +188,7 @@ final class BatchCheck {
             CheckedLine.refuse(
                     verdict,
                     RefusalCode.PAYMENT_UNKNOWN.word(),
-                    "payment_id: no such payment is registered; correct the id, or let the line carry its payment");
+                    "payment_id: no such payment is registered; correct the id, or add provider and provider_payment_id");
             return;
         }
         PaymentsRecord row = payment.row;

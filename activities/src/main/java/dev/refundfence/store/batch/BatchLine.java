@@ -1,6 +1,5 @@
 package dev.refundfence.store.batch;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.refund.PaymentRequest;
 import java.util.List;
@@ -46,31 +45,8 @@ public sealed interface BatchLine {
             @Nullable PaymentRequest payment,
             @Nullable String reason,
             Map<String, String> metadata) {
-        /** Throws an {@link IllegalArgumentException} that names the field, for a value that could not be stored. */
         public Request {
             metadata = Map.copyOf(metadata);
-            require(OperationKey.isValid(paymentId), "payment_id must be " + OperationKey.RULE);
-            require(
-                    currency == null ? amountMinor == null : Money.isCurrency(currency),
-                    "currency must be an upper-case ISO 4217 code, such as EUR");
-            require(reason == null || reason.length() <= 500, "reason must have at most 500 characters");
-            if (payment != null) {
-                Money captured = payment.captured();
-                require(payment.paymentId().equals(paymentId), "payment_id must be that of the carried payment");
-                require(payment.earlierRefunds().isEmpty(), "earlier_refunds must be registered before the upload");
-                require(
-                        payment.at().providerPaymentId().length() <= 255,
-                        "provider_payment_id must have at most 255 characters");
-                require(
-                        captured == null || (captured.minor() > 0 && captured.minor() <= Money.MAX_MINOR),
-                        "captured_minor must be more than zero and at most " + Money.MAX_MINOR);
-            }
-        }
-
-        private static void require(boolean holds, String message) {
-            if (!holds) {
-                throw new IllegalArgumentException(message);
-            }
         }
     }
 }

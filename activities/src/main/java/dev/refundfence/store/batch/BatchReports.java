@@ -89,7 +89,6 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             Batch batch,
             Map<LineResult.Outcome, Integer> lines,
             List<Group> needsPerson,
-            Instant now,
             @Nullable Instant expectedEnd) {}
 
     /** How many lines wait for one cause, such as {@code review_insufficient_balance}; see {@link WaitingRefunds}. */
@@ -147,15 +146,15 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .filter(group -> LineResult.Outcome.of(group.cause()) == LineResult.Outcome.NEEDS_PERSON)
                 .sorted(Comparator.comparingInt(Group::lines).reversed())
                 .toList();
-        Instant now = DatabaseClock.read(sql);
         int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
         boolean moves = waiting > 0 && BatchRows.state(row) == Batch.State.RUNNING;
-        return new Progress(Batch.of(row), lines, needsPerson, now, moves ? expectedEnd(sql, row, waiting, now) : null);
+        return new Progress(Batch.of(row), lines, needsPerson, moves ? expectedEnd(sql, row, waiting) : null);
     }
 
     // Extrapolates the last minute's pace. Ten or fewer results are too few for that, so the provider's rate limit is
     // used instead, as just after a start or a resume.
-    private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting, Instant now) {
+    private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting) {
+        Instant now = DatabaseClock.read(sql);
         Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(RATE_WINDOW)));
         int ended = sql.fetchCount(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_batch"), closed(row.getId()), REFUND_JOBS.CLOSED_AT.gt(since));

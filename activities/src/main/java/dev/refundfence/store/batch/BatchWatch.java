@@ -28,18 +28,11 @@ import org.slf4j.LoggerFactory;
  * The automatic state changes of a started batch. It pauses after a failover or for a low balance, resumes after a
  * top-up, and ends with its last refund. It also ends the batch's <em>trial</em>: only the first ten refunds are sent
  * until their results show that the file is not wrong throughout.
+ *
+ * @param row the batch's row, locked in the transaction of {@code sql}
  */
-final class BatchWatch {
+record BatchWatch(DSLContext sql, BatchesRecord row) {
     private static final Logger LOG = LoggerFactory.getLogger(BatchWatch.class);
-
-    private final DSLContext sql;
-    private final BatchesRecord row;
-
-    /** {@code row} must be locked in the transaction of {@code sql}. */
-    BatchWatch(DSLContext sql, BatchesRecord row) {
-        this.sql = sql;
-        this.row = row;
-    }
 
     /**
      * Makes the first state change that is due, and returns whether there was one.

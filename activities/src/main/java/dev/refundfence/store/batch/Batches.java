@@ -123,7 +123,7 @@ public record Batches(Transactions transactions, Staff staff) {
                 return wrongState(row, "started");
             }
             if (!row.getDigest().equals(digest)) {
-                return refuse(Obstacle.DIGEST_DIFFERS, "digest: it is not that of this batch; read the preview again");
+                return refuse(Obstacle.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
             }
             if (row.getStartedAt() != null) {
                 return null;

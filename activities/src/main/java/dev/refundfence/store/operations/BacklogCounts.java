@@ -37,8 +37,7 @@ import org.jooq.impl.DSL;
  * Counts open work for the metrics and the desk. Each count stops at a limit, so its cost grows neither with the backlog nor with the
  * number of closed refunds. Thread-safe.
  */
-public final class BacklogCounts {
-
+public record BacklogCounts(Transactions transactions) {
     /** Counting stops here for each provider and state. Other counts stop at {@link WaitingRefunds#MOST}. */
     public static final int MOST_JOBS = 10_000;
 
@@ -54,12 +53,6 @@ public final class BacklogCounts {
             DSL.field("TIMESTAMPDIFF(SECOND, MIN({0}), {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW);
     private static final Field<Long> LONGEST_WAIT =
             DSL.field("TIMESTAMPDIFF(SECOND, MIN({0}), {1})", Long.class, REFUND_JOBS.WAITING_SINCE, DatabaseClock.NOW);
-
-    private final Transactions transactions;
-
-    public BacklogCounts(Transactions transactions) {
-        this.transactions = transactions;
-    }
 
     /**
      * A snapshot of open work.
@@ -78,15 +71,6 @@ public final class BacklogCounts {
             Map<String, Long> held,
             Map<String, Long> longestHeld,
             Alerts alerts) {
-
-        public Backlog {
-            jobs = List.copyOf(jobs);
-            oldest = Map.copyOf(oldest);
-            reviews = Map.copyOf(reviews);
-            held = Map.copyOf(held);
-            longestHeld = Map.copyOf(longestHeld);
-        }
-
         /**
          * The open refunds of one provider in one state.
          *

@@ -27,18 +27,11 @@ import org.jooq.impl.DSL;
  * The check behind {@code ./refunds verify}. It recomputes each payment's balance and cases from its refunds and
  * outflows, and compares them with the stored ones. It asks no provider, and changes nothing. Thread-safe.
  */
-public final class BookAudit {
-
+public record BookAudit(Transactions transactions) {
     private static final int PAGE = 500;
 
     private static final List<Field<? extends Number>> SUMS =
             List.of(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, PAYMENTS.OUTSIDE_MINOR, PAYMENTS.EXCESS_MINOR);
-
-    private final Transactions transactions;
-
-    public BookAudit(Transactions transactions) {
-        this.transactions = transactions;
-    }
 
     /**
      * An inconsistency in our records.

@@ -28,15 +28,8 @@ import org.slf4j.LoggerFactory;
  * Stores each provider's pause, lock-out, rate limit and last top-up. The pause is read before every send, so it stops
  * each send that has not begun. Operators' changes go to the audit log. Thread-safe.
  */
-public final class ProviderControls {
-
+public record ProviderControls(Transactions transactions) {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderControls.class);
-
-    private final Transactions transactions;
-
-    public ProviderControls(Transactions transactions) {
-        this.transactions = transactions;
-    }
 
     /**
      * A provider's current controls.
@@ -56,7 +49,6 @@ public final class ProviderControls {
             @Nullable Double callsPerSecond,
             @Nullable String changedBy,
             @Nullable Instant changedAt) {
-
         static ProviderControl untouched(String provider) {
             return new ProviderControl(provider, false, null, null, null, null);
         }
@@ -77,7 +69,6 @@ public final class ProviderControls {
                 @Nullable Boolean sendsPaused,
                 @Nullable Double callsPerSecond,
                 @Nullable Instant seen) {
-
             public static final Change PAUSE = new Change(true, null, null);
 
             public static Change resume(@Nullable Instant seen) {

@@ -56,8 +56,12 @@ import org.jspecify.annotations.Nullable;
  * provider that answers look-ups, but every send with HTTP 500, causes one.
  *
  * <p>A check is cheap: it samples both ends of each queue, and reads only recent claims and replies. Thread-safe.
+ *
+ * @param accounts the configured merchant account by provider; null for a provider that is not configured
+ * @param obstacle why the database or Temporal keeps this instance from sending; null if neither does
  */
-public final class Standstills {
+public record Standstills(
+        Transactions transactions, Function<String, @Nullable String> accounts, Supplier<@Nullable Cause> obstacle) {
 
     /**
      * How long refunds may wait without progress. It is longer than a restart or the takeover of a claim, and short
@@ -80,23 +84,6 @@ public final class Standstills {
                             && SendRules.consequence(stop).review() != ReviewReason.REFUSED_FOR_NOW))
             .map(StopReason::word)
             .toList();
-
-    private final Transactions transactions;
-    private final Function<String, @Nullable String> accounts;
-    private final Supplier<@Nullable Cause> obstacle;
-
-    /**
-     * @param accounts the configured merchant account by provider; null for a provider that is not configured
-     * @param obstacle why the database or Temporal keeps this instance from sending; null if neither does
-     */
-    public Standstills(
-            Transactions transactions,
-            Function<String, @Nullable String> accounts,
-            Supplier<@Nullable Cause> obstacle) {
-        this.transactions = transactions;
-        this.accounts = accounts;
-        this.obstacle = obstacle;
-    }
 
     /** Why refunds stand still; the first that applies is reported. The first five come from {@link DatabaseWatch#obstacle}, and hold for all providers. */
     public enum Cause implements Worded {

@@ -14,14 +14,7 @@ import org.jooq.Field;
 import org.jspecify.annotations.Nullable;
 
 /** Everything that operators did, as {@link OperatorActions} has recorded it, newest first. Thread-safe. */
-public final class AuditLog {
-
-    private final Transactions transactions;
-
-    public AuditLog(Transactions transactions) {
-        this.transactions = transactions;
-    }
-
+public record AuditLog(Transactions transactions) {
     /**
      * One action.
      *
@@ -48,7 +41,6 @@ public final class AuditLog {
             @Nullable String detail,
             @Nullable String reason,
             @Nullable String evidence) {
-
         public @Nullable Money amount() {
             return amountMinor == null || currency == null ? null : new Money(amountMinor, currency);
         }

@@ -24,16 +24,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads payments for operators. No decision is based on these reads. Thread-safe. */
-public final class PaymentQueries {
-
+public record PaymentQueries(Transactions transactions) {
     /** The most rows in each list of the details. */
     public static final int MOST_ROWS = 50;
-
-    private final Transactions transactions;
-
-    public PaymentQueries(Transactions transactions) {
-        this.transactions = transactions;
-    }
 
     /** A payment, its disputes (the newest first) and the resolutions about it (the oldest first). */
     public record Details(

@@ -25,20 +25,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For example, a refund is number 3,000 in its queue, a send takes two requests, and the provider allows 50 requests a second. The
  * refund is expected in two minutes. Other queues, look-ups and a slow provider make the send later than that. Thread-safe.
+ *
+ * @param contracts returns a provider's contract by its name, or null if it is not configured
  */
-public final class QueuePlaces {
+public record QueuePlaces(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
 
     /** Counting stops at this position. A refund that is further back is reported with this position too. */
     public static final int MOST_COUNTED = 10_000;
-
-    private final Transactions transactions;
-    private final Function<String, @Nullable ProviderContract> contracts;
-
-    /** {@code contracts} returns a provider's contract by its name, or null if it is not configured. */
-    public QueuePlaces(Transactions transactions, Function<String, @Nullable ProviderContract> contracts) {
-        this.transactions = transactions;
-        this.contracts = contracts;
-    }
 
     /**
      * A refund's place among its caller's single or bulk refunds at the same provider account, or among those of its batch.

@@ -36,13 +36,6 @@ public record RefundDetails(
         boolean cancelRequested,
         @Nullable String requestedBy) {
 
-    public RefundDetails {
-        claims = List.copyOf(claims);
-        evidence = List.copyOf(evidence);
-        transitions = List.copyOf(transitions);
-        resolutions = List.copyOf(resolutions);
-    }
-
     /**
      * The row of {@code refund_jobs}. {@code movedMinor} is the booked amount, which may differ from the requested one;
      * null if nothing was booked. {@code movedCurrency} is null unless it differs from the requested currency.

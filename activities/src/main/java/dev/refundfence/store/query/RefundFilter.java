@@ -38,17 +38,12 @@ public record RefundFilter(
             @Nullable String providerRefundId,
             @Nullable String bankReference,
             @Nullable Long batchId) {
-        /** For refunds of any batch or none. */
-        public Ids(@Nullable String paymentId, @Nullable String providerRefundId, @Nullable String bankReference) {
-            this(paymentId, providerRefundId, bankReference, null);
-        }
-
-        public static final Ids ANY = new Ids(null, null, null);
+        public static final Ids ANY = new Ids(null, null, null, null);
     }
 
     /** Selects all refunds of one payment. */
     public static RefundFilter ofPayment(Scope scope, String paymentId) {
         return new RefundFilter(
-                null, Set.of(), null, scope.value(), null, false, null, null, new Ids(paymentId, null, null));
+                null, Set.of(), null, scope.value(), null, false, null, null, new Ids(paymentId, null, null, null));
     }
 }

@@ -36,8 +36,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads refunds for operators and callers. No decision is based on these reads. Thread-safe. */
-public final class RefundQueries {
-
+public record RefundQueries(Transactions transactions) {
     // The most rows in each list of a refund's details. Only a bug produces more; inspect the database then.
     private static final int MAX_DETAIL_ROWS = 1_000;
 
@@ -49,12 +48,6 @@ public final class RefundQueries {
             .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(REFUND_JOBS.PROVIDER_REFUND_ID))
             .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
             .limit(DSL.inline(1)));
-
-    private final Transactions transactions;
-
-    public RefundQueries(Transactions transactions) {
-        this.transactions = transactions;
-    }
 
     /** A refund with its caller's reason and metadata, which may hold personal data. */
     public record Ordered(RefundDetails.Refund refund, RefundRequest.Extras extras) {}

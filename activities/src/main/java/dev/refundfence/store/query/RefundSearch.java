@@ -29,8 +29,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and lists refunds, for operators and for callers. Each statement reads a bounded number of rows. Thread-safe. */
-public final class RefundSearch {
-
+public record RefundSearch(Transactions transactions) {
     private static final int EXPORT_PAGE = 2_000;
 
     // Selects the refunds that another system made, and that a caller has only declared to us. They have attempt 0,
@@ -44,12 +43,6 @@ public final class RefundSearch {
                                     REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID),
                                     REFUND_TRANSITIONS.CAUSE.eq(Cause.DECLARED.word())))
                     .gt(0));
-
-    private final Transactions transactions;
-
-    public RefundSearch(Transactions transactions) {
-        this.transactions = transactions;
-    }
 
     /**
      * A page of matches, newest first.
@@ -113,18 +106,19 @@ public final class RefundSearch {
 
     /** The payments whose id at the caller or at the provider is exactly {@code id}. */
     public List<StoredPayment> payments(String id) {
-        return transactions.read(sql -> SearchText.payments(sql, Set.of(id)).stream()
-                .filter(payment -> VisibleCallers.include(payment.getScope()))
-                .map(StoredPayment::of)
-                .toList());
+        return transactions.read(sql -> visiblePayments(sql, Set.of(id)));
     }
 
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
     public List<StoredPayment> paymentsLike(String text) {
-        return transactions.read(sql -> SearchText.payments(sql, SearchText.ids(sql, text)).stream()
+        return transactions.read(sql -> visiblePayments(sql, SearchText.ids(sql, text)));
+    }
+
+    private static List<StoredPayment> visiblePayments(DSLContext sql, Set<String> ids) {
+        return SearchText.payments(sql, ids).stream()
                 .filter(payment -> VisibleCallers.include(payment.getScope()))
                 .map(StoredPayment::of)
-                .toList());
+                .toList();
     }
 
     /** The callers that have registered a payment. */
@@ -139,7 +133,6 @@ public final class RefundSearch {
      * candidates affects only the speed.
      */
     private record Plan(Candidates candidates, Condition wanted) {
-
         static Plan of(DSLContext sql, RefundFilter filter) {
             SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text());
             List<String> states =

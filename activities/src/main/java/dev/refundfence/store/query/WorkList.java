@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  * has the {@link WaitingRefunds#MOST} oldest entries of each cause and provider; later ones appear as these are dealt
  * with. Thread-safe.
  */
-public final class WorkList {
-
+public record WorkList(Transactions transactions) {
     /** The cause of a refund that waits for a top-up, whether the provider has refused it or queued it. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
@@ -54,12 +53,6 @@ public final class WorkList {
                     DSL.field(DSL.name("awaiting_approval")).isNull().or(REASON.eq(DSL.inline(Reviews.HELD_APPROVAL))),
                     REASON)
             .otherwise(DSL.inline(OpenReview.PROPOSED));
-
-    private final Transactions transactions;
-
-    public WorkList(Transactions transactions) {
-        this.transactions = transactions;
-    }
 
     /** The refunds of one cause in one currency. {@code minor}: their sum. */
     public record Total(String cause, String currency, int count, BigDecimal minor) {}
@@ -136,7 +129,6 @@ public final class WorkList {
             int handled = 0;
             for (RefundJobsRecord row : open) {
                 if (Jobs.markReturnHandled(sql, row.getId())) {
-
                     OperatorActions.record(
                             sql, new Action(operator, Kind.HANDLE_RETURN, About.refund(row), null, reason));
                     handled++;

@@ -196,7 +196,7 @@ class RefundSearchTest {
                                 false,
                                 null,
                                 null,
-                                new Ids(null, null, "74012345678901234567890")),
+                                new Ids(null, null, "74012345678901234567890", null)),
                         "operation_key = 'r-41'"),
                 Arguments.of(text("1,500"), "j.amount_minor = 1500 AND j.currency <> 'EUR'"),
                 Arguments.of(text("pi_kioskpay-3"), "j.scope = 'kiosk' AND j.payment_id = 'pay-3'"));
