@@ -31,8 +31,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class BatchApi {
-    private static final int USUAL_PAGE = 100;
-    private static final int LONGEST_PAGE = 500;
+    private static final int DEFAULT_PAGE_SIZE = 100;
+    private static final int MAX_PAGE_SIZE = 500;
 
     private final BatchFiles files;
     private final Batches batches;
@@ -62,8 +62,8 @@ public final class BatchApi {
     }
 
     public BatchPage list(Actor actor, @Nullable String limit, @Nullable String cursor) {
-        int size = size(limit);
-        List<Batch> page = batches.list(actor.scope(), cursor == null ? null : Long.valueOf(position(cursor)), size);
+        int size = parseLimit(limit);
+        List<Batch> page = batches.list(actor.scope(), cursor == null ? null : Long.valueOf(parseCursor(cursor)), size);
         return new BatchPage(
                 page.stream()
                         .map(batch -> BatchAnswer.of(batch, actor.operator() != null, null, null))
@@ -73,11 +73,11 @@ public final class BatchApi {
 
     public LinePage lines(
             Actor actor, String id, @Nullable String verdict, @Nullable String limit, @Nullable String cursor) {
-        int size = size(limit);
+        int size = parseLimit(limit);
         List<LineResult> page = reports.lines(
                 find(actor, id).id(),
-                verdict == null ? null : verdict(verdict),
-                cursor == null ? 0 : position(cursor),
+                verdict == null ? null : parseVerdict(verdict),
+                cursor == null ? 0 : parseCursor(cursor),
                 size);
         return new LinePage(
                 page.stream().map(LineAnswer::of).toList(),
@@ -85,19 +85,19 @@ public final class BatchApi {
     }
 
     public BatchAnswer start(Actor actor, String id, String digest) {
-        return describe(actor, batches.start(number(id), actor, digest));
+        return describe(actor, batches.start(parseId(id), actor, digest));
     }
 
     public BatchAnswer pause(Actor actor, String id, @Nullable String reason) {
-        return describe(actor, batches.pause(number(id), actor, reason));
+        return describe(actor, batches.pause(parseId(id), actor, reason));
     }
 
     public BatchAnswer resume(Actor actor, String id) {
-        return describe(actor, batches.resume(number(id), actor));
+        return describe(actor, batches.resume(parseId(id), actor));
     }
 
     public BatchAnswer cancel(Actor actor, String id, @Nullable String reason) {
-        return describe(actor, batches.cancel(number(id), actor, reason));
+        return describe(actor, batches.cancel(parseId(id), actor, reason));
     }
 
     /** Streams the result file. A failure after its first bytes cuts the connection. */
@@ -111,7 +111,7 @@ public final class BatchApi {
     }
 
     private Batch find(Actor actor, String id) {
-        return batches.find(number(id))
+        return batches.find(parseId(id))
                 .filter(batch -> actor.operator() != null || batch.scope().equals(actor.scope()))
                 .orElseThrow(() -> notFound(id));
     }
@@ -146,7 +146,7 @@ public final class BatchApi {
         };
     }
 
-    private static long number(String id) {
+    private static long parseId(String id) {
         if (!id.matches("\\d{1,18}")) {
             throw notFound(id);
         }
@@ -157,25 +157,25 @@ public final class BatchApi {
         return new ProblemException(RequestProblem.NOT_FOUND, "there is no batch " + id);
     }
 
-    private static int size(@Nullable String limit) {
+    private static int parseLimit(@Nullable String limit) {
         if (limit == null) {
-            return USUAL_PAGE;
+            return DEFAULT_PAGE_SIZE;
         }
         int size = limit.matches("\\d{1,9}") ? Integer.parseInt(limit) : 0;
-        if (size < 1 || size > LONGEST_PAGE) {
-            throw invalid("limit must be from 1 to " + LONGEST_PAGE);
+        if (size < 1 || size > MAX_PAGE_SIZE) {
+            throw invalid("limit must be from 1 to " + MAX_PAGE_SIZE);
         }
         return size;
     }
 
-    private static int position(String cursor) {
+    private static int parseCursor(String cursor) {
         if (!cursor.matches("\\d{1,9}")) {
             throw invalid("cursor must be the next_cursor of the page before, or be left out");
         }
         return Integer.parseInt(cursor);
     }
 
-    private static Verdict verdict(String word) {
+    private static Verdict parseVerdict(String word) {
         try {
             return Worded.parse(Verdict.class, word);
         } catch (IllegalArgumentException unknown) {

@@ -42,7 +42,7 @@ final class BatchFile implements Iterator<BatchLine> {
     private final CsvFile csv;
     private final Scope scope;
     private final List<String> header;
-    private @Nullable CsvRow ahead;
+    private @Nullable CsvRow nextRow;
     private int lines;
 
     BatchFile(CsvFile csv, Scope scope) {
@@ -52,8 +52,8 @@ final class BatchFile implements Iterator<BatchLine> {
                 .filter(name -> !RESULT_COLUMNS.contains(name))
                 .toList();
         checkHeader();
-        ahead = csv.next();
-        if (ahead == null) {
+        nextRow = csv.next();
+        if (nextRow == null) {
             throw new RefusedFileException(BatchProblem.NO_LINES, 2, "the file has no line below its header");
         }
     }
@@ -64,7 +64,7 @@ final class BatchFile implements Iterator<BatchLine> {
     }
 
     private void checkHeader() {
-        String amount = column("amount");
+        String amount = amountColumn("amount");
         if (header.contains("provider_payment_id") && !header.contains("operation_key") && !header.contains(amount)) {
             throw new RefusedFileException(
                     BatchProblem.PAYMENTS_ONLY,
@@ -73,16 +73,16 @@ final class BatchFile implements Iterator<BatchLine> {
                             + " amount (or amount_minor) to it, and fill them in on each payment's line, for example with cancel-1001"
                             + " and all. For a second refund of a payment, repeat its line with another key");
         }
-        List<String> faults = columns(amount)
+        List<String> errors = columns(amount)
                 .faults(header.stream().filter(name -> !isMetadata(name)).toList());
-        if (faults.isEmpty() && header.stream().distinct().count() < header.size()) {
-            faults = List.of("a metadata column is repeated");
+        if (errors.isEmpty() && header.stream().distinct().count() < header.size()) {
+            errors = List.of("a metadata column is repeated");
         }
-        if (!faults.isEmpty() || length(header) > BatchUploads.LONGEST_LINE) {
+        if (!errors.isEmpty() || length(header) > BatchUploads.LONGEST_LINE) {
             throw new RefusedFileException(
                     BatchProblem.HEADER_INVALID,
                     1,
-                    Bounded.text(faults.isEmpty() ? "the header is too long" : String.join("; ", faults), 500)
+                    Bounded.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
                             + ". The columns are " + columns(amount) + "; name a column of your own metadata.NAME");
         }
     }
@@ -91,12 +91,12 @@ final class BatchFile implements Iterator<BatchLine> {
         return header.stream().anyMatch(name -> name.startsWith("provider") || name.startsWith("captured"))
                 ? new Columns(
                         List.of("operation_key", "provider", "provider_payment_id", amount),
-                        List.of("currency", "payment_id", "provider_account", column("captured"), "reason"))
+                        List.of("currency", "payment_id", "provider_account", amountColumn("captured"), "reason"))
                 : new Columns(List.of("operation_key", "payment_id", amount), List.of("currency", "reason"));
     }
 
     /** The name of an amount's column: {@code amount_minor} if the header has that, and otherwise {@code amount}. */
-    private String column(String amount) {
+    private String amountColumn(String amount) {
         return header.contains(amount + "_minor") ? amount + "_minor" : amount;
     }
 
@@ -110,20 +110,20 @@ final class BatchFile implements Iterator<BatchLine> {
 
     @Override
     public boolean hasNext() {
-        return ahead != null;
+        return nextRow != null;
     }
 
     @Override
     public BatchLine next() {
-        CsvRow row = ahead;
+        CsvRow row = nextRow;
         if (row == null) {
             throw new NoSuchElementException();
         }
         List<String> cells = undamagedCells(row);
-        ahead = csv.next();
+        nextRow = csv.next();
         // A last line without a line break may be cut off: 105.00 may have become 10. It is accepted if it ends in a
         // currency, where a missing letter would show.
-        String unfinished = ahead == null ? csv.unfinishedColumn(row) : "";
+        String unfinished = nextRow == null ? csv.unfinishedColumn(row) : "";
         if (!unfinished.isEmpty()
                 && !(unfinished.equals("currency") && row.text("currency").length() == 3)) {
             throw new RefusedFileException(
@@ -135,12 +135,12 @@ final class BatchFile implements Iterator<BatchLine> {
         String key = row.text("operation_key");
         try {
             return new BatchLine.Parsed(row.number(), cells, request(row));
-        } catch (WrongValue wrong) {
+        } catch (InvalidValueException wrong) {
             return new BatchLine.Faulty(
                     row.number(),
                     cells,
                     OperationKey.isValid(key) ? new OperationKey(key) : null,
-                    wrong.fault.word(),
+                    wrong.code.word(),
                     wrong.text);
         }
     }
@@ -149,9 +149,9 @@ final class BatchFile implements Iterator<BatchLine> {
         if (row.isUndecodable()) {
             throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
         }
-        String fault = row.fault();
-        if (fault != null) {
-            throw new RefusedFileException(BatchProblem.LINE_DAMAGED, row.number(), fault);
+        String error = row.fault();
+        if (error != null) {
+            throw new RefusedFileException(BatchProblem.LINE_DAMAGED, row.number(), error);
         }
         if (++lines > BatchUploads.MOST_LINES) {
             throw new RefusedFileException(
@@ -169,37 +169,37 @@ final class BatchFile implements Iterator<BatchLine> {
         return cells;
     }
 
-    private BatchLine.Request request(CsvRow row) throws WrongValue {
+    private BatchLine.Request request(CsvRow row) throws InvalidValueException {
         for (String column : ID_COLUMNS) {
             if (SCIENTIFIC.matcher(row.text(column)).matches()) {
-                throw new WrongValue(
-                        LineFault.ID_DAMAGED,
+                throw new InvalidValueException(
+                        LineError.ID_DAMAGED,
                         column + ": a spreadsheet has turned this id into a number and lost digits. Import the original"
                                 + " export again, with this column's type set to Text");
             }
         }
         String key = row.text("operation_key");
         if (!OperationKey.isValid(key)) {
-            throw new WrongValue(LineFault.KEY_INVALID, "operation_key must be " + OperationKey.RULE);
+            throw new InvalidValueException(LineError.KEY_INVALID, "operation_key must be " + OperationKey.RULE);
         }
         String paymentId = row.text(row.optional("payment_id") == null ? "provider_payment_id" : "payment_id");
         if (!OperationKey.isValid(paymentId)) {
-            throw new WrongValue(LineFault.PAYMENT_INVALID, "payment_id must be " + OperationKey.RULE);
+            throw new InvalidValueException(LineError.PAYMENT_INVALID, "payment_id must be " + OperationKey.RULE);
         }
         String reason = row.optional("reason");
         if (reason != null && reason.length() > RefundOrders.MAX_REASON) {
-            throw new WrongValue(
-                    LineFault.REASON_TOO_LONG, "reason must have at most " + RefundOrders.MAX_REASON + " characters");
+            throw new InvalidValueException(
+                    LineError.REASON_TOO_LONG, "reason must have at most " + RefundOrders.MAX_REASON + " characters");
         }
         Map<String, String> metadata = new HashMap<>();
         header.stream()
                 .filter(column -> isMetadata(column) && row.optional(column) != null)
                 .forEach(column -> metadata.put(column.substring(METADATA.length()), row.text(column)));
-        boolean isAll = row.text(column("amount")).equalsIgnoreCase("all");
+        boolean isAll = row.text(amountColumn("amount")).equalsIgnoreCase("all");
         return new BatchLine.Request(
                 new OperationKey(key),
                 paymentId,
-                isAll ? null : Long.valueOf(money(row, column("amount")).minor()),
+                isAll ? null : Long.valueOf(money(row, amountColumn("amount")).minor()),
                 isAll && row.optional("currency") == null ? null : currency(row),
                 payment(row, paymentId),
                 reason,
@@ -207,8 +207,8 @@ final class BatchFile implements Iterator<BatchLine> {
     }
 
     /** The payment that the line asks to register; null if its provider and captured columns are all empty. */
-    private @Nullable PaymentRequest payment(CsvRow row, String paymentId) throws WrongValue {
-        Money captured = row.optional(column("captured")) == null ? null : money(row, column("captured"));
+    private @Nullable PaymentRequest payment(CsvRow row, String paymentId) throws InvalidValueException {
+        Money captured = row.optional(amountColumn("captured")) == null ? null : money(row, amountColumn("captured"));
         String account = row.optional("provider_account");
         if (captured == null
                 && account == null
@@ -228,27 +228,27 @@ final class BatchFile implements Iterator<BatchLine> {
                 null);
         PaymentOrders.ParseResult parsed = PaymentOrders.parse(order);
         if (parsed instanceof PaymentOrders.Refused wrong) {
-            throw new WrongValue(LineFault.PAYMENT_INVALID, wrong.message());
+            throw new InvalidValueException(LineError.PAYMENT_INVALID, wrong.message());
         }
         return ((PaymentOrders.Parsed) parsed).request();
     }
 
-    private static String currency(CsvRow row) throws WrongValue {
+    private static String currency(CsvRow row) throws InvalidValueException {
         String currency = row.text("currency").toUpperCase(Locale.ROOT);
         if (!Money.isCurrency(currency)) {
-            throw new WrongValue(LineFault.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
+            throw new InvalidValueException(LineError.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
         }
         return currency;
     }
 
-    private static Money money(CsvRow row, String column) throws WrongValue {
+    private static Money money(CsvRow row, String column) throws InvalidValueException {
         String currency = currency(row);
         String text = row.text(column);
         if (column.endsWith("_minor")) {
             long minor = WHOLE.matcher(text).matches() ? Long.parseLong(text) : 0;
             if (minor == 0 || minor > Money.MAX_MINOR) {
-                throw new WrongValue(
-                        LineFault.AMOUNT_UNREADABLE,
+                throw new InvalidValueException(
+                        LineError.AMOUNT_UNREADABLE,
                         column + " must be a whole number of minor units above zero, such as 1500 for "
                                 + new Money(1500, currency));
             }
@@ -256,8 +256,8 @@ final class BatchFile implements Iterator<BatchLine> {
         }
         Money major = Amounts.parse(text, currency);
         if (major == null) {
-            throw new WrongValue(
-                    LineFault.AMOUNT_UNREADABLE,
+            throw new InvalidValueException(
+                    LineError.AMOUNT_UNREADABLE,
                     column + " must be above zero and look like "
                             + BigDecimal.valueOf(1500).setScale(Money.decimals(currency))
                             + ", without a sign or a separator for thousands");
@@ -266,15 +266,15 @@ final class BatchFile implements Iterator<BatchLine> {
     }
 
     /** A validation error of one line. It has no stack trace, because a million lines may be wrong. */
-    private static final class WrongValue extends Exception {
+    private static final class InvalidValueException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final LineFault fault;
+        private final LineError code;
         private final String text;
 
-        WrongValue(LineFault fault, String text) {
+        InvalidValueException(LineError code, String text) {
             super(text, null, false, false);
-            this.fault = fault;
+            this.code = code;
             this.text = text;
         }
     }

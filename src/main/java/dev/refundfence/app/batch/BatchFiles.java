@@ -29,7 +29,7 @@ public final class BatchFiles {
     public static final long MOST_BYTES = 256L << 20;
 
     // At most four uploads at once, which bounds this instance's temporary files (docs/how-to/deploy.md).
-    private final Semaphore room = new Semaphore(4);
+    private final Semaphore uploadSlots = new Semaphore(4);
     private final BatchUploads uploads;
     private final BatchReports reports;
     private final Bulkhead bulkhead;
@@ -62,7 +62,7 @@ public final class BatchFiles {
         var uploader = operator == null ? Bulkhead.Principal.caller(scope) : Bulkhead.Principal.operator(operator);
         Bulkhead.Permit permit = bulkhead.acquire(uploader, Bulkhead.Work.FILE);
         try (permit) {
-            if (!room.tryAcquire()) {
+            if (!uploadSlots.tryAcquire()) {
                 throw new ProblemException(
                         Bulkhead.Refusal.TOO_MANY_AT_ONCE,
                         "other files are being stored; upload this one again in a moment",
@@ -71,7 +71,7 @@ public final class BatchFiles {
             try {
                 return store(scope, operator, name, bytes);
             } finally {
-                room.release();
+                uploadSlots.release();
             }
         }
     }

@@ -38,7 +38,7 @@ class BacklogGauges {
 
     private static final Logger LOG = LoggerFactory.getLogger(BacklogGauges.class);
 
-    private final Supplier<Backlog> numbers;
+    private final Supplier<Backlog> backlog;
     private final MeterRegistry registry;
     private final Map<String, MultiGauge> gauges = new LinkedHashMap<>();
     // The latest values, by gauge name and tags. The registered gauges read them at each scrape.
@@ -51,8 +51,8 @@ class BacklogGauges {
         this(new BacklogCounts(transactions)::read, registry);
     }
 
-    BacklogGauges(Supplier<Backlog> numbers, MeterRegistry registry) {
-        this.numbers = numbers;
+    BacklogGauges(Supplier<Backlog> backlog, MeterRegistry registry) {
+        this.backlog = backlog;
         this.registry = registry;
         this.databaseUp = registry.gauge("refund.database.up", new AtomicInteger(1));
     }
@@ -61,7 +61,7 @@ class BacklogGauges {
     @Scheduled(fixedRate = 15_000)
     void read() {
         try {
-            show(numbers.get());
+            publish(backlog.get());
             databaseUp.set(1);
         } catch (DatabaseFailedException unavailable) {
             gauges.values().forEach(gauge -> gauge.register(List.of()));
@@ -71,21 +71,21 @@ class BacklogGauges {
         }
     }
 
-    private void show(Backlog open) {
-        show("refund.jobs.open", open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, Jobs::count)));
-        show("refund.oldest.open.age", rows("provider", open.oldest()));
-        show("refund.review.open", rows("reason", withEveryReason(open.reviews())));
-        show("refund.held", rows("reason", open.held()));
-        show("refund.oldest.held.age", rows("reason", open.longestHeld()));
-        show("refund.provider.paused", rows("provider", paused(open)));
-        show("refund.balance.missing", missing(open.alerts().lowBalances()));
-        show("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));
-        show("refund.events.dead", Map.of(Tags.empty(), open.alerts().deadEvents()));
+    private void publish(Backlog open) {
+        publish("refund.jobs.open", open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, Jobs::count)));
+        publish("refund.oldest.open.age", rows("provider", open.oldest()));
+        publish("refund.review.open", rows("reason", withEveryReason(open.reviews())));
+        publish("refund.held", rows("reason", open.held()));
+        publish("refund.oldest.held.age", rows("reason", open.longestHeld()));
+        publish("refund.provider.paused", rows("provider", paused(open)));
+        publish("refund.balance.missing", missing(open.alerts().lowBalances()));
+        publish("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));
+        publish("refund.events.dead", Map.of(Tags.empty(), open.alerts().deadEvents()));
     }
 
     // Gauges stay registered and only their values change. Overwriting a MultiGauge removes and adds each row,
     // so a concurrent scrape misses it, or sees it twice and fails.
-    private void show(String name, Map<Tags, ? extends Number> current) {
+    private void publish(String name, Map<Tags, ? extends Number> current) {
         values.put(name, Map.copyOf(current));
         List<Row<?>> rows = current.keySet().stream()
                 .<Row<?>>map(tags ->

@@ -41,26 +41,26 @@ public record ControlsBody(
             throw StrictJson.invalid("calls_per_second must be more than zero and at most 100000;"
                     + " to stop sends, give sends_paused: look-ups must go on");
         }
-        if (adoptsServer() && !isResume()) {
+        if (adoptsDatabase() && !isResume()) {
             throw StrictJson.invalid("new_database goes with \"sends_paused\": false only");
         }
-        if (hasCheckedTransfers() && !adoptsServer()) {
+        if (hasCheckedTransfers() && !adoptsDatabase()) {
             throw StrictJson.invalid("transfers_checked goes with \"new_database\": true only");
         }
-        if (notRestoredSince != null && (!isResume() || adoptsServer())) {
+        if (notRestoredSince != null && (!isResume() || adoptsDatabase())) {
             throw StrictJson.invalid(
                     "not_restored_since goes with \"sends_paused\": false only, and without new_database");
         }
-        return new Change(sendsPaused, callsPerSecond, seen());
+        return new Change(sendsPaused, callsPerSecond, changedAtTime());
     }
 
     @Nullable
-    Instant seen() {
+    Instant changedAtTime() {
         return time("changed_at", changedAt);
     }
 
     @Nullable
-    Instant answeredQuestion() {
+    Instant notRestoredSinceTime() {
         return time("not_restored_since", notRestoredSince);
     }
 
@@ -80,7 +80,7 @@ public record ControlsBody(
         return Boolean.TRUE.equals(sendsPaused) && callsPerSecond == null;
     }
 
-    boolean adoptsServer() {
+    boolean adoptsDatabase() {
         return Boolean.TRUE.equals(newDatabase);
     }
 
@@ -88,7 +88,7 @@ public record ControlsBody(
         return Boolean.TRUE.equals(transfersChecked);
     }
 
-    String why() {
+    String validReason() {
         return ResolutionBody.text("reason", reason);
     }
 }

@@ -118,13 +118,13 @@ public final class Logins implements AuthenticationProvider, AutoCloseable {
         Bucket byName;
         synchronized (this) {
             // Charge the address's limit before comparing with the cache, or the cache would allow unlimited guesses.
-            take(byAddress);
+            consumeOrThrow(byAddress);
             if (given.equals(verified.getIfPresent(login)) && operator != null) {
                 byAddress.addTokens(1);
                 return operator;
             }
             byName = bucket(digest(name), PER_NAME);
-            take(byName);
+            consumeOrThrow(byName);
         }
         if (!matchesOnHashingThread(operator, password) || operator == null) {
             // Never log the typed name: it may be a password in the wrong field.
@@ -217,7 +217,7 @@ public final class Logins implements AuthenticationProvider, AutoCloseable {
                         .build());
     }
 
-    private static void take(Bucket bucket) {
+    private static void consumeOrThrow(Bucket bucket) {
         if (!bucket.tryConsume(1)) {
             throw new TooManyException();
         }

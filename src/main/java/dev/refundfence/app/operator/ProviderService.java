@@ -51,9 +51,9 @@ public final class ProviderService {
     public ProviderControl change(String provider, ControlsBody body, String operator) {
         ProviderControl before = known(provider);
         ProviderControl.Change change = body.change();
-        ProviderControl.By by = new ProviderControl.By(operator, body.why());
+        ProviderControl.By by = new ProviderControl.By(operator, body.validReason());
         if (body.isResume()) {
-            settleServer(before, body, by);
+            decideAboutDatabase(before, body, by);
         }
         ProviderControl changed = controls.change(provider, change, by);
         if (changed == null) {
@@ -78,7 +78,7 @@ public final class ProviderService {
             if (!database.confirmNotRestored(
                     since, new ProviderControl.By(operator, ResolutionBody.text("reason", reason)))) {
                 throw database.isUnadopted()
-                        ? databaseWaits()
+                        ? databaseAwaitsDecision()
                         : new ProblemException(
                                 OperatorProblem.PAUSE_CHANGED,
                                 "not_restored_since: no question about a restore is open; it may be answered already");
@@ -93,22 +93,22 @@ public final class ProviderService {
 
     // Before a resume: adopts the database, or confirms that it was not restored, as the body asks. Without either,
     // refuses the resume while the database awaits that decision, because no send could begin anyway.
-    private void settleServer(ProviderControl before, ControlsBody body, ProviderControl.By by) {
-        Instant notRestoredSince = body.answeredQuestion();
+    private void decideAboutDatabase(ProviderControl before, ControlsBody body, ProviderControl.By by) {
+        Instant notRestoredSince = body.notRestoredSinceTime();
         // Check the pause first: an adoption or a confirmation also lifts pauses, and cannot be undone.
-        if ((body.adoptsServer() || notRestoredSince != null) && before.hasUnseenPause(body.seen())) {
+        if ((body.adoptsDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.changedAtTime())) {
             throw pauseChanged();
         }
-        if (body.adoptsServer()) {
+        if (body.adoptsDatabase()) {
             adopt(by, body.hasCheckedTransfers());
         } else if (notRestoredSince != null) {
             confirmNotRestored(notRestoredSince, by.why(), by.who());
         } else if (database.isUnadopted()) {
-            throw databaseWaits();
+            throw databaseAwaitsDecision();
         }
     }
 
-    private ProblemException databaseWaits() {
+    private ProblemException databaseAwaitsDecision() {
         RestoreQuestion question = database.restoreQuestion();
         return new ProblemException(
                 OperatorProblem.DATABASE_CHANGED,

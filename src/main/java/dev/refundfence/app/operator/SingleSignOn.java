@@ -71,10 +71,10 @@ public final class SingleSignOn {
     private static final Logger LOG = LoggerFactory.getLogger(SingleSignOn.class);
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
-    private static final Duration BETWEEN_DISCOVERIES = Duration.ofSeconds(5);
+    private static final Duration DISCOVERY_RETRY_DELAY = Duration.ofSeconds(5);
 
     // The most characters of an issuer's error text that are logged or shown.
-    private static final int LONGEST_ERROR = 1_000;
+    private static final int MAX_ERROR_LENGTH = 1_000;
 
     private final SsoProperties settings;
     private final SsoAccounts accounts;
@@ -314,7 +314,7 @@ public final class SingleSignOn {
             try {
                 known = Issuer.discover(settings);
             } catch (RuntimeException | MalformedURLException e) {
-                nextDiscovery = System.nanoTime() + BETWEEN_DISCOVERIES.toNanos();
+                nextDiscovery = System.nanoTime() + DISCOVERY_RETRY_DELAY.toNanos();
                 throw unavailable(describe(NestedExceptionUtils.getMostSpecificCause(e)));
             }
             issuer = known;
@@ -329,7 +329,7 @@ public final class SingleSignOn {
         String text = failure instanceof OAuth2AuthenticationException login
                 ? login.getError().toString()
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-        return StringUtils.truncate(text.replaceAll("\\p{Cntrl}", " "), LONGEST_ERROR);
+        return StringUtils.truncate(text.replaceAll("\\p{Cntrl}", " "), MAX_ERROR_LENGTH);
     }
 
     private static ProblemException loggedRefusal(String why) {

@@ -16,7 +16,7 @@ import java.util.UUID;
 final class IntakeNonces implements Nonces {
 
     // This many hashed nonces take about 15 MB.
-    private static final int MOST_READS = 100_000;
+    private static final int MAX_READ_NONCES = 100_000;
 
     private final SeenNonces writes;
     private final Set<UUID> reads;
@@ -24,7 +24,7 @@ final class IntakeNonces implements Nonces {
     IntakeNonces(SeenNonces writes, Duration kept) {
         this.writes = writes;
         this.reads = Collections.newSetFromMap(Caffeine.newBuilder()
-                .maximumSize(MOST_READS)
+                .maximumSize(MAX_READ_NONCES)
                 .expireAfterWrite(kept)
                 .<UUID, Boolean>build()
                 .asMap());

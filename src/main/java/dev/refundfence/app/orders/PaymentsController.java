@@ -46,7 +46,7 @@ import org.springframework.web.bind.annotation.RestController;
 class PaymentsController {
 
     /** The most refunds shown with a payment. {@code GET /v1/refunds} lists all. */
-    static final int REFUNDS = 100;
+    static final int MAX_LISTED = 100;
 
     private final Registrations registrations;
     private final Payments payments;
@@ -172,7 +172,7 @@ class PaymentsController {
         if (body.earlierRefunds() != null) {
             throw StrictJson.invalid("earlier_refunds: a correction takes none; register them after it");
         }
-        if (payments.find(new Scope(client), named(paymentId)).isEmpty()) {
+        if (payments.find(new Scope(client), validId(paymentId)).isEmpty()) {
             throw notFound(paymentId);
         }
         return answer(registrations.correct(parsed(client, paymentId, body)));
@@ -207,8 +207,8 @@ class PaymentsController {
             throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
         }
         return PaymentAnswer.of((id == null
-                        ? disputes.mark(scope, named(paymentId), body.disputed())
-                        : disputes.reportLoss(scope, named(paymentId), id, minor, body.disputed()))
+                        ? disputes.mark(scope, validId(paymentId), body.disputed())
+                        : disputes.reportLoss(scope, validId(paymentId), id, minor, body.disputed()))
                 .orElseThrow(() -> notFound(paymentId)));
     }
 
@@ -217,12 +217,12 @@ class PaymentsController {
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
     PaymentAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String paymentId) {
         Scope scope = new Scope(client);
-        StoredPayment stored = payments.find(scope, named(paymentId)).orElseThrow(() -> notFound(paymentId));
+        StoredPayment stored = payments.find(scope, validId(paymentId)).orElseThrow(() -> notFound(paymentId));
         List<RefundAnswer> newest =
-                refunds.page(RefundFilter.ofPayment(scope, paymentId), null, REFUNDS).items().stream()
+                refunds.page(RefundFilter.ofPayment(scope, paymentId), null, MAX_LISTED).items().stream()
                         .map(refund -> RefundAnswer.of(refund, false))
                         .toList();
-        List<OutsideAnswer> outside = payments.outsideMoney(scope, paymentId, REFUNDS).stream()
+        List<OutsideAnswer> outside = payments.outsideMoney(scope, paymentId, MAX_LISTED).stream()
                 .map(OutsideAnswer::of)
                 .toList();
         return PaymentAnswer.of(stored, newest, outside);
@@ -236,7 +236,7 @@ class PaymentsController {
     }
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.
-    private static String named(String paymentId) {
+    private static String validId(String paymentId) {
         if (!OperationKey.isValid(paymentId)) {
             throw notFound(paymentId);
         }

@@ -112,7 +112,7 @@ class RefundsController {
     @Operation(operationId = "requestRefund", summary = "Request a refund; safe to repeat with the same key")
     @ApiResponse(responseCode = "200", description = "Already accepted")
     @ApiResponse(responseCode = "201", description = "Accepted")
-    ResponseEntity<RefundAnswer> ask(
+    ResponseEntity<RefundAnswer> requestRefund(
             @RequestAttribute(CLIENT) String client,
             @RequestAttribute(name = SignedPaths.NONCE, required = false) @Nullable RequestNonce nonce,
             @RequestHeader(KEY) String key,
@@ -174,7 +174,7 @@ class RefundsController {
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundKey key = key(client, operationKey);
-        RefundQueries.Ordered found = found(refunds.find(key), operationKey);
+        RefundQueries.Ordered found = orNotFound(refunds.find(key), operationKey);
         return RefundAnswer.of(found, false, places.of(found.refund()));
     }
 
@@ -183,7 +183,7 @@ class RefundsController {
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
     HistoryAnswer history(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundDetails details = refunds.details(key(client, operationKey));
-        return HistoryAnswer.of(found(details, operationKey));
+        return HistoryAnswer.of(orNotFound(details, operationKey));
     }
 
     /**
@@ -247,7 +247,7 @@ class RefundsController {
         return new RefundKey(new Scope(scope), new OperationKey(operationKey));
     }
 
-    private static <T> T found(@Nullable T refund, String operationKey) {
+    private static <T> T orNotFound(@Nullable T refund, String operationKey) {
         if (refund == null) {
             throw notFound(operationKey);
         }
@@ -293,24 +293,24 @@ class RefundsController {
             @Nullable String limit,
             @Nullable String cursor) {
 
-        private static final int USUAL_PAGE = 100;
-        private static final int LONGEST_PAGE = 500;
+        private static final int DEFAULT_PAGE_SIZE = 100;
+        private static final int MAX_PAGE_SIZE = 500;
 
         /** Validates the parameters, and returns a filter that selects only this caller's refunds. */
         RefundFilter filter(String scope) {
-            RefundState only = read(state, RefundState::of, "state must be one of " + states());
+            RefundState only = parse(state, RefundState::of, "state must be one of " + states());
             var ids = new RefundFilter.Ids(
-                    text(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.RULE),
-                    text(
+                    validated(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.RULE),
+                    validated(
                             providerRefundId,
                             id -> id.matches("\\p{Graph}{1,255}"),
                             "provider_refund_id must be 1 to 255 printable characters without blanks"),
-                    text(
+                    validated(
                             bankReference,
                             reference -> reference.matches("\\p{Print}{1,255}"),
                             "bank_reference must be 1 to 255 printable characters"),
-                    read(batchId, Long::valueOf, "batch_id must be the id of a batch"));
-            String at = text(provider, OperationKey::isValid, "provider must be a provider's name");
+                    parse(batchId, Long::valueOf, "batch_id must be the id of a batch"));
+            String at = validated(provider, OperationKey::isValid, "provider must be a provider's name");
             Instant from = time(createdFrom, "created_from");
             Instant before = time(createdBefore, "created_before");
             return new RefundFilter(
@@ -318,33 +318,33 @@ class RefundsController {
         }
 
         private static @Nullable Instant time(@Nullable String text, String name) {
-            String must = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
+            String errorMessage = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
             // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
-            String checked = text(text, given -> given.matches("[12]\\d{3}-.*"), must);
-            return read(checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), must);
+            String checked = validated(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
+            return parse(checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);
         }
 
         /** The parsed cursor; null for the first page. */
         @Nullable
         PageCursor after() {
-            return read(cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
+            return parse(cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
         }
 
         int size() {
-            String wrong = "limit must be from 1 to " + LONGEST_PAGE;
-            Integer given = read(limit, Integer::parseInt, wrong);
+            String wrong = "limit must be from 1 to " + MAX_PAGE_SIZE;
+            Integer given = parse(limit, Integer::parseInt, wrong);
             if (given == null) {
-                return USUAL_PAGE;
+                return DEFAULT_PAGE_SIZE;
             }
-            if (given < 1 || given > LONGEST_PAGE) {
+            if (given < 1 || given > MAX_PAGE_SIZE) {
                 throw new ProblemException(RequestProblem.PARAMETER_INVALID, wrong);
             }
             return given;
         }
 
-        private static @Nullable String text(@Nullable String text, Predicate<String> isValid, String must) {
+        private static @Nullable String validated(@Nullable String text, Predicate<String> isValid, String errorMessage) {
             if (text != null && !isValid.test(text)) {
-                throw new ProblemException(RequestProblem.PARAMETER_INVALID, must);
+                throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
             }
             return text;
         }
@@ -353,11 +353,11 @@ class RefundsController {
             return Arrays.stream(RefundState.values()).map(RefundState::word).collect(Collectors.joining(", "));
         }
 
-        private static <T> @Nullable T read(@Nullable String text, Function<String, T> reading, String must) {
+        private static <T> @Nullable T parse(@Nullable String text, Function<String, T> reading, String errorMessage) {
             try {
                 return text == null ? null : reading.apply(text);
             } catch (IllegalArgumentException | DateTimeParseException unreadable) {
-                throw new ProblemException(RequestProblem.PARAMETER_INVALID, must);
+                throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
             }
         }
     }

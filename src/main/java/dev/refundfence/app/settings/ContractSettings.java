@@ -63,27 +63,27 @@ record ContractSettings(
         LookupPromise lookup = contract.lookup();
         TimeLimits timeLimits = contract.timeLimits();
         Terms terms = contract.terms();
-        return contract.with(new KeyPromise(key.alphabet(), key.length(), or(keyLife, key.life()), key.resend()))
+        return contract.with(new KeyPromise(key.alphabet(), key.length(), orDefault(keyLife, key.life()), key.resend()))
                 .with(new LookupPromise(
                         lookup.ways(),
-                        or(visibilityDelay, lookup.visibilityDelay()),
-                        or(notFoundTimes, lookup.notFoundTimes()),
-                        or(notFoundSpan, lookup.notFoundSpan()),
-                        or(maxRequestsPerLookup, lookup.maxRequests())))
+                        orDefault(visibilityDelay, lookup.visibilityDelay()),
+                        orDefault(notFoundTimes, lookup.notFoundTimes()),
+                        orDefault(notFoundSpan, lookup.notFoundSpan()),
+                        orDefault(maxRequestsPerLookup, lookup.maxRequests())))
                 .with(new TimeLimits(
-                        or(maxInFlight, timeLimits.maxInFlight()),
-                        or(polling, timeLimits.polling()),
-                        or(pollingWithWebhooks, polling == null ? timeLimits.pollingWithWebhooks() : List.of()),
-                        or(pendingFor, timeLimits.pendingFor()),
-                        or(unknownFor, timeLimits.unknownFor())))
+                        orDefault(maxInFlight, timeLimits.maxInFlight()),
+                        orDefault(polling, timeLimits.polling()),
+                        orDefault(pollingWithWebhooks, polling == null ? timeLimits.pollingWithWebhooks() : List.of()),
+                        orDefault(pendingFor, timeLimits.pendingFor()),
+                        orDefault(unknownFor, timeLimits.unknownFor())))
                 .with(new Terms(
-                        or(webhookIsProof, terms.webhookIsProof()),
+                        orDefault(webhookIsProof, terms.webhookIsProof()),
                         terms.partial(),
                         terms.exponents(),
                         terms.readsPayment()))
                 .with(new AccountTerms(
-                        or(onlyRefunder, contract.account().onlyRefunder()),
-                        or(onlyRefunderSince, contract.account().onlyRefunderSince()),
+                        orDefault(onlyRefunder, contract.account().onlyRefunder()),
+                        orDefault(onlyRefunderSince, contract.account().onlyRefunderSince()),
                         noSends == null ? contract.account().noSends() : window(noSends)));
     }
 
@@ -91,20 +91,20 @@ record ContractSettings(
         if (text.equals("none")) {
             return null;
         }
-        var fault = "contract.no-sends must be like 20:05-20:35 Asia/Taipei, or none";
+        var error = "contract.no-sends must be like 20:05-20:35 Asia/Taipei, or none";
         Matcher parts = WINDOW.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException(fault);
+            throw new IllegalArgumentException(error);
         }
         try {
             return new AccountTerms.Window(
                     LocalTime.parse(parts.group(1)), LocalTime.parse(parts.group(2)), ZoneId.of(parts.group(3)));
         } catch (DateTimeException impossible) {
-            throw new IllegalArgumentException(fault, impossible);
+            throw new IllegalArgumentException(error, impossible);
         }
     }
 
-    private static <T> T or(@Nullable T override, T usual) {
+    private static <T> T orDefault(@Nullable T override, T usual) {
         return Objects.requireNonNullElse(override, usual);
     }
 }

@@ -25,7 +25,7 @@ import org.springframework.boot.system.ApplicationHome;
  */
 public final class InstalledProviders {
 
-    private static final List<String> FAULTS = new ArrayList<>();
+    private static final List<String> ERRORS = new ArrayList<>();
     private static final ClassLoader LOADER = loader();
     private static final Map<String, ProviderType> TYPES = load(ProviderType.class, ProviderType::name);
     private static final Map<String, ReportFormat> FORMATS = load(ReportFormat.class, ReportFormat::name);
@@ -49,7 +49,7 @@ public final class InstalledProviders {
 
     /** The validation errors that loading the plugin jars has found. */
     static List<String> faults() {
-        return List.copyOf(FAULTS);
+        return List.copyOf(ERRORS);
     }
 
     private static <T> Map<String, T> load(Class<T> service, Function<T, String> name) {
@@ -57,12 +57,12 @@ public final class InstalledProviders {
         try {
             for (T found : ServiceLoader.load(service, LOADER)) {
                 if (byName.putIfAbsent(name.apply(found), found) != null) {
-                    FAULTS.add("REFUNDS_PLUGINS has a second " + service.getSimpleName() + " named " + name.apply(found)
+                    ERRORS.add("REFUNDS_PLUGINS has a second " + service.getSimpleName() + " named " + name.apply(found)
                             + "; remove that jar");
                 }
             }
         } catch (ServiceConfigurationError | LinkageError broken) {
-            FAULTS.add("REFUNDS_PLUGINS has a jar that cannot be loaded: " + broken);
+            ERRORS.add("REFUNDS_PLUGINS has a jar that cannot be loaded: " + broken);
         }
         return Collections.unmodifiableMap(byName);
     }

@@ -109,26 +109,26 @@ public record ProviderProperties(
             return List.of("type must be one of " + InstalledProviders.types().keySet()
                     + ", or the jar that brings it must be in the folder REFUNDS_PLUGINS");
         }
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (settlementFormat != null && !InstalledProviders.formats().containsKey(settlementFormat)) {
-            faults.add("settlement-format must be one of "
+            errors.add("settlement-format must be one of "
                     + InstalledProviders.formats().keySet());
         }
         if (settlementDelay.isNegative()) {
-            faults.add("settlement-delay must not be negative, for example 7d");
+            errors.add("settlement-delay must not be negative, for example 7d");
         }
         try {
             ProviderSettings settings = settings();
-            faults.addAll(installedType().faults(settings));
-            faults.addAll(RefundLabels.faults(installedType(), settings));
+            errors.addAll(installedType().faults(settings));
+            errors.addAll(RefundLabels.faults(installedType(), settings));
             if (!webhookSecrets.isEmpty()) {
-                SettingsRules.read(
-                        faults, "webhook-secrets", () -> installedType().webhooks(settings));
+                SettingsValidator.checkParses(
+                        errors, "webhook-secrets", () -> installedType().webhooks(settings));
             }
         } catch (IllegalArgumentException impossible) {
-            faults.add(String.valueOf(impossible.getMessage()));
+            errors.add(String.valueOf(impossible.getMessage()));
         }
-        return faults;
+        return errors;
     }
 
     /** Omits the secrets. */

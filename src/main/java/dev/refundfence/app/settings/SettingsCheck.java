@@ -20,7 +20,7 @@ public final class SettingsCheck implements BindHandler {
 
     private static final int LAST_PORT = 65_535;
 
-    private final List<String> faults = new ArrayList<>();
+    private final List<String> errors = new ArrayList<>();
 
     private SettingsCheck() {}
 
@@ -30,23 +30,23 @@ public final class SettingsCheck implements BindHandler {
         RefundsProperties properties = settings.bindOrCreate("refunds", Bindable.of(RefundsProperties.class), check);
         for (String key : List.of("server.port", "management.server.port")) {
             settings.bind(key, Bindable.of(Integer.class), check)
-                    .ifBound(port -> SettingsRules.require(
-                            check.faults, port <= LAST_PORT, key + " must be at most " + LAST_PORT));
+                    .ifBound(port -> SettingsValidator.require(
+                            check.errors, port <= LAST_PORT, key + " must be at most " + LAST_PORT));
         }
         settings.bind("spring.temporal.connection.target", Bindable.of(String.class), check)
-                .ifBound(address -> SettingsRules.require(
-                        check.faults,
+                .ifBound(address -> SettingsValidator.require(
+                        check.errors,
                         address.matches("(dns|unix):\\S+|[^/\\s]+"),
                         "TEMPORAL_ADDRESS must be host:port, without http:// or a path"));
         Path temporary =
                 Path.of(settings.bind("java.io.tmpdir", String.class).orElse(System.getProperty("java.io.tmpdir")));
-        SettingsRules.require(
-                check.faults,
+        SettingsValidator.require(
+                check.errors,
                 Files.isDirectory(temporary) && Files.isWritable(temporary),
                 "java.io.tmpdir must be a folder that can be written, and " + temporary
                         + " is not: mount a volume there, or name another with -Djava.io.tmpdir");
-        check.faults.addAll(properties.faults());
-        return check.faults;
+        check.errors.addAll(properties.faults());
+        return check.errors;
     }
 
     /**
@@ -58,15 +58,15 @@ public final class SettingsCheck implements BindHandler {
                         "refunds.providers", Bindable.mapOf(String.class, ProviderProperties.class), check)
                 .orElseGet(Map::of)
                 .get(name);
-        if (bound == null && check.faults.isEmpty()) {
-            check.faults.add(
+        if (bound == null && check.errors.isEmpty()) {
+            check.errors.add(
                     "no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in"
                             + " docs/providers lists");
         } else if (bound != null) {
-            bound.named(name).faults().forEach(fault -> check.faults.add("refunds.providers." + name + "." + fault));
+            bound.named(name).faults().forEach(error -> check.errors.add("refunds.providers." + name + "." + error));
         }
-        if (bound == null || !check.faults.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", check.faults));
+        if (bound == null || !check.errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", check.errors));
         }
         return bound.named(name);
     }
@@ -78,7 +78,7 @@ public final class SettingsCheck implements BindHandler {
     @Override
     public Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
         if (result instanceof String text && text.matches(".*\\R+")) {
-            faults.add(named(name) + " ends with a line break: write it with printf %s, not with echo");
+            errors.add(withVariableName(name) + " ends with a line break: write it with printf %s, not with echo");
         }
         return result;
     }
@@ -87,15 +87,15 @@ public final class SettingsCheck implements BindHandler {
     @Override
     public @Nullable Object onFailure(
             ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {
-        faults.add(fault(name, target));
+        errors.add(typeError(name, target));
         return null;
     }
 
-    static String fault(ConfigurationPropertyName name, Bindable<?> target) {
-        return named(name) + " must be " + expected(target.getBoxedType());
+    static String typeError(ConfigurationPropertyName name, Bindable<?> target) {
+        return withVariableName(name) + " must be " + expected(target.getBoxedType());
     }
 
-    private static String named(ConfigurationPropertyName name) {
+    private static String withVariableName(ConfigurationPropertyName name) {
         return name + " ("
                 + name.toString().toUpperCase(Locale.ROOT).replace("]", "").replaceAll("\\W", "_") + ")";
     }

@@ -92,32 +92,32 @@ public record SsoProperties(
     }
 
     List<String> faults() {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (!isOn()) {
-            SettingsRules.require(
-                    faults,
+            SettingsValidator.require(
+                    errors,
                     Stream.of(clientId, clientSecret, audience).allMatch(String::isEmpty) && roles.isEmpty(),
                     "refunds.sso.issuer is not set, but other keys of refunds.sso are");
-            return faults;
+            return errors;
         }
-        SettingsRules.require(faults, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
-        SettingsRules.require(
-                faults, !clientSecret.isBlank(), "refunds.sso.client-secret must be the desk's secret at the issuer");
-        SettingsRules.require(
-                faults,
+        SettingsValidator.require(errors, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
+        SettingsValidator.require(
+                errors, !clientSecret.isBlank(), "refunds.sso.client-secret must be the desk's secret at the issuer");
+        SettingsValidator.require(
+                errors,
                 !personClaim.isBlank(),
                 "refunds.sso.person-claim must name a claim that is the same in all accounts of one person, such as an employee's id;"
                         + " email will do only if no person has two addresses");
-        SettingsRules.require(
-                faults,
+        SettingsValidator.require(
+                errors,
                 !audience.equals(clientId) || audience.isEmpty(),
                 "refunds.sso.audience must differ from client-id, or the desk's ID tokens would open the operator API");
-        SettingsRules.require(faults, scopes.contains("openid"), "refunds.sso.scopes must include openid");
-        SettingsRules.require(
-                faults,
+        SettingsValidator.require(errors, scopes.contains("openid"), "refunds.sso.scopes must include openid");
+        SettingsValidator.require(
+                errors,
                 !roles.isEmpty() && ROLES.containsAll(roles.keySet()),
                 "refunds.sso.roles must name groups for some of " + ROLES + ", like refunds.sso.roles.viewer=support");
-        return faults;
+        return errors;
     }
 
     /** Omits the secret. */

@@ -27,9 +27,9 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
     }
 
     /** Reports all configuration errors at once. */
-    public static StartRefusedException wrongConfiguration(List<String> faults) {
+    public static StartRefusedException wrongConfiguration(List<String> errors) {
         return new StartRefusedException(
-                WRONG_USE, "The configuration is wrong:\n  - " + String.join("\n  - ", faults), null);
+                WRONG_USE, "The configuration is wrong:\n  - " + String.join("\n  - ", errors), null);
     }
 
     /**
@@ -44,7 +44,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
             // One of Spring's own settings has a value of the wrong type.
             if (cause instanceof BindException wrong) {
                 return Optional.of(
-                        wrongConfiguration(List.of(SettingsCheck.fault(wrong.getName(), wrong.getTarget()))));
+                        wrongConfiguration(List.of(SettingsCheck.typeError(wrong.getName(), wrong.getTarget()))));
             }
             if (cause instanceof PortInUseException busy) {
                 String fix = "port " + busy.getPort() + " is taken by another program. Stop that program, or set"

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** Prints JSON as text tables. */
 public final class Cells {
 
-    private static final int WIDEST = 60;
+    private static final int MAX_CELL_WIDTH = 60;
 
     private Cells() {}
 
@@ -54,7 +54,7 @@ public final class Cells {
 
     private static String text(JsonNode value) {
         String text = value.isNull() || value.isMissingNode() ? "-" : clean(string(value));
-        return text.length() <= WIDEST ? text : text.substring(0, WIDEST - 1) + "…";
+        return text.length() <= MAX_CELL_WIDTH ? text : text.substring(0, MAX_CELL_WIDTH - 1) + "…";
     }
 
     private static String string(JsonNode value) {

@@ -90,7 +90,7 @@ class WebhookController {
      * @return 204, or 200 with the text that the provider expects.
      */
     @PostMapping("/webhooks/{provider}")
-    ResponseEntity<String> take(@PathVariable String provider, HttpServletRequest request) {
+    ResponseEntity<String> receive(@PathVariable String provider, HttpServletRequest request) {
         Endpoint endpoint = endpoints.get(provider);
         if (endpoint == null) {
             if (providerNames.contains(provider)) {

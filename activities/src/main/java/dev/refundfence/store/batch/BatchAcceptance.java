@@ -52,7 +52,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                                 .map(line -> CheckedLine.payment(batch.getScope(), line.checked()))
                                 .toList());
         if (batch.getUploadedBy() == null) {
-            noteRefusals(batch.getScope(), lines);
+            recordRefusedRequests(batch.getScope(), lines);
         }
         List<RefundIntake.BatchRequest> requests =
                 payable.stream().map(line -> request(batch, line)).toList();
@@ -73,7 +73,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             int done = answers.size() - (overLimit == null ? 0 : 1);
             for (int i = 0; i < done; i++) {
                 BatchVerdictsRecord checked = payable.get(i).checked();
-                record(sql, checked, answers.get(i), unregistered.get(checked.getPaymentId()));
+                storeRejection(sql, checked, answers.get(i), unregistered.get(checked.getPaymentId()));
             }
             int cursor = done == payable.size()
                     ? lines.getLast().checked().getLine()
@@ -83,7 +83,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 row.setTrialUntil(row.getOnTrial() ? DatabaseClock.read(sql) : null);
             }
             row.setAcceptedLines(cursor);
-            followDailyLimit(sql, row, overLimit);
+            saveWithDailyLimitPause(sql, row, overLimit);
             boolean moved = cursor > batch.getAcceptedLines();
             return moved || !row.getState().equals(batch.getState())
                     ? TransactionResult.commit(moved)
@@ -113,7 +113,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
      * may now pay that customer in another way while the caller asks again. A line also counts as refused if its key
      * belongs to an unpaid refund that an operator has requested.
      */
-    private void noteRefusals(String scope, List<CheckedLine> lines) {
+    private void recordRefusedRequests(String scope, List<CheckedLine> lines) {
         List<String> knownKeys = lines.stream()
                 .filter(line -> line.verdict() == Verdict.KNOWN)
                 .flatMap(line -> Stream.ofNullable(line.key()))
@@ -147,7 +147,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 line.amount(),
                 new RefundRequest.Extras(asked.reason(), asked.metadata(), true),
                 asked.payment());
-        return new RefundIntake.BatchRequest(request, CheckedLine.at(checked), checked.getNewestChecked());
+        return new RefundIntake.BatchRequest(request, CheckedLine.providerPayment(checked), checked.getNewestChecked());
     }
 
     /**
@@ -155,7 +155,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
      *
      * @param unregistered why the line's payment could not be registered; null if there was no such refusal
      */
-    private static void record(
+    private static void storeRejection(
             DSLContext sql,
             BatchVerdictsRecord checked,
             AcceptAnswer answer,
@@ -183,11 +183,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     }
 
     /** Saves the row. Pauses the batch if a line has hit the daily limit, and ends that pause if none has. */
-    private static void followDailyLimit(DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
+    private static void saveWithDailyLimitPause(DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
         if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {
-            BatchRows.enterPause(sql, row, Batch.Pause.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
+            BatchRows.changeToPaused(sql, row, Batch.Pause.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
         } else if (overLimit == null && BatchRows.pause(row) == Batch.Pause.DAILY_LIMIT) {
-            BatchRows.enter(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
+            BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
         } else {
             row.update();
         }

@@ -51,7 +51,7 @@ final class BatchCheck {
     private static final int CHUNK = 500;
     // Reads at a provider are slow. A chunk ends early then, so that progress is shown and other batches get their
     // turn.
-    private static final Duration LONGEST_CHUNK = Duration.ofSeconds(1);
+    private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(1);
 
     private final Transactions transactions;
     private final RefundIntake intake;
@@ -102,7 +102,7 @@ final class BatchCheck {
                 break;
             }
             verdicts.add(verdict);
-            if (System.nanoTime() - began > LONGEST_CHUNK.toNanos()) {
+            if (System.nanoTime() - began > MAX_CHUNK_TIME.toNanos()) {
                 break;
             }
         }
@@ -137,31 +137,31 @@ final class BatchCheck {
     }
 
     private void check(BatchLinesRecord line, BatchLine.@Nullable Request request, BatchVerdictsRecord verdict) {
-        List<Integer> firstOfEachMeaning = firstLinesByKey.getOrDefault(line.getOperationKey(), List.of());
+        List<Integer> firstLineOfEachVariant = firstLinesByKey.getOrDefault(line.getOperationKey(), List.of());
         if (request == null) {
             CheckedLine.refuse(verdict, line.getFaultCode(), line.getFault());
-        } else if (firstOfEachMeaning.size() > 1) {
+        } else if (firstLineOfEachVariant.size() > 1) {
             CheckedLine.refuse(
                     verdict,
                     LineResult.KEY_REPEATED,
                     "operation_key: another line has this key with other values; give each refund its own key, or delete the wrong line");
-        } else if (!firstOfEachMeaning.contains(line.getLine())) {
+        } else if (!firstLineOfEachVariant.contains(line.getLine())) {
             verdict.setVerdict(Verdict.DUPLICATE.word());
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
         } else if (request.payment() == null) {
             checkRefund(request, payments.entry(request.paymentId()), verdict);
         } else {
-            Payment carried = answered(providers.identify(request.payment(), payments), verdict)
+            Payment carried = paymentOrRefuse(providers.identify(request.payment(), payments), verdict)
                     .map(StoredPayment::payment)
                     .orElse(null);
             if (carried != null) {
-                checkRefund(request, withCarried(carried, verdict), verdict);
+                checkRefund(request, withLinePayment(carried, verdict), verdict);
             }
         }
     }
 
     /** The payment in {@code answer}. For a refusal, marks {@code verdict} as refused and returns empty. */
-    private static Optional<StoredPayment> answered(RegisterAnswer answer, BatchVerdictsRecord verdict) {
+    private static Optional<StoredPayment> paymentOrRefuse(RegisterAnswer answer, BatchVerdictsRecord verdict) {
         return switch (answer) {
             case RegisterAnswer.Registered(StoredPayment payment) -> Optional.of(payment);
             case RegisterAnswer.Same(StoredPayment payment) -> Optional.of(payment);
@@ -172,14 +172,14 @@ final class BatchCheck {
         };
     }
 
-    private Entry withCarried(Payment carried, BatchVerdictsRecord verdict) {
+    private Entry withLinePayment(Payment carried, BatchVerdictsRecord verdict) {
         Entry known = payments.entry(carried.paymentId());
         long captured = carried.captured().minor();
         if (known != null && known.row.getCapturedMinor() >= captured) {
             return known;
         }
         verdict.setCapturedMinor(captured);
-        return known == null ? new Entry(Balances.newRow(carried), null) : known.grownTo(captured);
+        return known == null ? new Entry(Balances.newRow(carried), null) : known.withCapturedAtLeast(captured);
     }
 
     private void checkRefund(BatchLine.Request line, @Nullable Entry payment, BatchVerdictsRecord verdict) {
@@ -201,7 +201,7 @@ final class BatchCheck {
         RefundJobsRecord stored = refundsByKey.get(line.key().value());
         Long amountMinor = line.amountMinor();
         if (amountMinor == null) {
-            amountMinor = stored == null ? allThatIsLeft(payment, verdict) : stored.getAmountMinor();
+            amountMinor = stored == null ? resolveAmountAll(payment, verdict) : stored.getAmountMinor();
         }
         if (amountMinor == null) {
             return;
@@ -219,15 +219,15 @@ final class BatchCheck {
     }
 
     /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as refused and returns null. */
-    private @Nullable Long allThatIsLeft(Entry payment, BatchVerdictsRecord verdict) {
+    private @Nullable Long resolveAmountAll(Entry payment, BatchVerdictsRecord verdict) {
         if (payment.books == null) {
-            Optional<StoredPayment> shown = answered(providers.readBalance(Balances.payment(payment.row)), verdict);
+            Optional<StoredPayment> shown = paymentOrRefuse(providers.readBalance(Balances.payment(payment.row)), verdict);
             if (shown.isEmpty()) {
                 return null;
             }
             payment.row.setOutsideMinor(shown.get().outsideMinor());
         }
-        long left = StoredPayment.of(payment.row).refundableMinor() - payment.earlierMinor;
+        long left = StoredPayment.of(payment.row).refundableMinor() - payment.earlierLinesMinor;
         if (left <= 0) {
             CheckedLine.refuse(
                     verdict,
@@ -239,7 +239,7 @@ final class BatchCheck {
     }
 
     private void checkNewRefund(RefundRequest request, Entry payment, BatchVerdictsRecord verdict) {
-        AcceptAnswer.Refused refused = intake.checkLine(request, payment.row, payment.earlierMinor);
+        AcceptAnswer.Refused refused = intake.checkLine(request, payment.row, payment.earlierLinesMinor);
         if (refused != null) {
             CheckedLine.refuse(verdict, refused.code().word(), refused.message());
             return;
@@ -258,16 +258,16 @@ final class BatchCheck {
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
         verdict.setVerdict((payments.looksRepeated(payment, minor) ? Verdict.LOOKS_REPEATED : Verdict.READY).word());
-        payment.earlierMinor += minor;
+        payment.earlierLinesMinor += minor;
         payments.put(payment);
-        needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierMinor);
+        needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);
     }
 
     private boolean store(List<BatchVerdictsRecord> verdicts) {
         int checked = verdicts.getLast().getLine();
         boolean isComplete = checked == batch.getLineCount();
         List<BatchReports.Total> sums = totals.values().stream()
-                .map(total -> isComplete ? withProvidersView(total) : total)
+                .map(total -> isComplete ? withBalanceAndDuration(total) : total)
                 .toList();
         return transactions.writeBookkeeping(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
@@ -287,7 +287,7 @@ final class BatchCheck {
                         sums,
                         BatchReports.verdicts(sql, row.getId()),
                         needsApproval))));
-                BatchRows.enter(sql, row, Batch.State.CHECKED, Transitions.SYSTEM_ACTOR, null);
+                BatchRows.changeState(sql, row, Batch.State.CHECKED, Transitions.SYSTEM_ACTOR, null);
             } else {
                 row.update();
             }
@@ -295,7 +295,7 @@ final class BatchCheck {
         });
     }
 
-    private BatchReports.Total withProvidersView(BatchReports.Total total) {
+    private BatchReports.Total withBalanceAndDuration(BatchReports.Total total) {
         String provider = total.provider();
         return new BatchReports.Total(
                 provider,

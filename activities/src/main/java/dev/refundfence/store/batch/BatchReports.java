@@ -157,7 +157,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         Instant now = DatabaseClock.read(sql);
         Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(RATE_WINDOW)));
         int ended = sql.fetchCount(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"), closed(row.getId()), REFUND_JOBS.CLOSED_AT.gt(since));
+                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"), isClosedRefundOf(row.getId()), REFUND_JOBS.CLOSED_AT.gt(since));
         int payable = BatchRows.totals(row).stream().mapToInt(Total::lines).sum();
         Duration each = ended > BatchRows.TRIAL_LINES
                 ? Duration.between(since, now).dividedBy(ended)
@@ -186,7 +186,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                     .as("step");
             sql.select(REFUND_JOBS.BATCH_STATUS, step, DSL.count())
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
-                    .where(closed(id))
+                    .where(isClosedRefundOf(id))
                     .groupBy(REFUND_JOBS.BATCH_STATUS, step)
                     .forEach(group -> {
                         int[] counts = LineResult.Outcome.of(group.value1()) == LineResult.Outcome.PAID ? paid : unpaid;
@@ -226,7 +226,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                 DSL.or(
                         REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.notIn(CLOSED)),
-                        closed(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
+                        isClosedRefundOf(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
     }
 
     /**
@@ -331,7 +331,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 : LineResult.Outcome.WAITING;
     }
 
-    private static Condition closed(long id) {
+    private static Condition isClosedRefundOf(long id) {
         return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.in(CLOSED));
     }
 

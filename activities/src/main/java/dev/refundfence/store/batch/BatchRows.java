@@ -37,7 +37,7 @@ final class BatchRows {
     }
 
     /** Whether the batch's refunds may be sent. The daily limit stops only the acceptance of further lines. */
-    static boolean sends(BatchesRecord row) {
+    static boolean maySend(BatchesRecord row) {
         return state(row) == Batch.State.RUNNING || pause(row) == Batch.Pause.DAILY_LIMIT;
     }
 
@@ -48,24 +48,24 @@ final class BatchRows {
     }
 
     /** Changes the state of a locked row, and writes all its changed columns. */
-    static void enter(DSLContext sql, BatchesRecord row, Batch.State state, String actor, @Nullable String note) {
+    static void changeState(DSLContext sql, BatchesRecord row, Batch.State state, String actor, @Nullable String note) {
         row.setState(state.word());
         if (state != Batch.State.PAUSED) {
             row.setPause(null);
         }
-        row.setNote(bounded(note));
+        row.setNote(truncate(note));
         row.setChangedBy(actor);
         row.setChangedAt(DatabaseClock.read(sql));
         row.update();
     }
 
-    static void enterPause(DSLContext sql, BatchesRecord row, Batch.Pause pause, String actor, @Nullable String note) {
+    static void changeToPaused(DSLContext sql, BatchesRecord row, Batch.Pause pause, String actor, @Nullable String note) {
         row.setPause(pause.word());
-        enter(sql, row, Batch.State.PAUSED, actor, note);
+        changeState(sql, row, Batch.State.PAUSED, actor, note);
     }
 
     /** Cuts a text to the 500 characters that the columns for notes and error messages hold. */
-    static @Nullable String bounded(@Nullable String text) {
+    static @Nullable String truncate(@Nullable String text) {
         return Bounded.orNull(text, TEXT_LENGTH);
     }
 

@@ -59,7 +59,7 @@ public final class BatchRunner {
                 List.of(Batch.State.UPLOADING, Batch.State.CHECKING),
                 batch -> BatchRows.state(batch) == Batch.State.CHECKING
                         ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
-                        : new BatchUploads(transactions).discard(batch.getId()));
+                        : new BatchUploads(transactions).deleteIfAbandoned(batch.getId()));
     }
 
     /**
@@ -101,7 +101,7 @@ public final class BatchRunner {
         }
         boolean changed = transactions.run(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            return new BatchWatch(sql, row).update(database == null ? 0 : database.getEpoch())
+            return new BatchStateMonitor(sql, row).update(database == null ? 0 : database.getEpoch())
                     ? TransactionResult.commit(true)
                     : TransactionResult.rollBack(false);
         });
@@ -112,7 +112,7 @@ public final class BatchRunner {
         boolean hasLinesToAccept = batch.getAcceptedLines() < batch.getLineCount();
         boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
         if (BatchRows.state(batch) != Batch.State.CANCELLED) {
-            return BatchRows.sends(batch) && hasLinesToAccept && acceptance.acceptChunk(batch, mayHaveLostLines);
+            return BatchRows.maySend(batch) && hasLinesToAccept && acceptance.acceptChunk(batch, mayHaveLostLines);
         }
         if (batch.getCancelledLines().equals(batch.getLineCount())) {
             return false;

@@ -72,7 +72,7 @@ public record BatchUploads(Transactions transactions) {
             stored = append(id, stored, chunk);
         }
         try {
-            return end(id, stored, sha256);
+            return finishUpload(id, stored, sha256);
         } catch (DuplicateKeyException uploadedMeanwhile) {
             return find(file.scope(), sha256).orElseThrow(() -> uploadedMeanwhile);
         }
@@ -121,7 +121,7 @@ public record BatchUploads(Transactions transactions) {
             case BatchLine.Faulty faulty -> {
                 row.setOperationKey(faulty.key() == null ? null : faulty.key().value());
                 row.setFaultCode(faulty.code());
-                row.setFault(BatchRows.bounded(faulty.message()));
+                row.setFault(BatchRows.truncate(faulty.message()));
                 row.setFingerprint("");
             }
         }
@@ -147,11 +147,11 @@ public record BatchUploads(Transactions transactions) {
         });
     }
 
-    private Uploaded end(long id, int stored, String sha256) {
+    private Uploaded finishUpload(long id, int stored, String sha256) {
         return transactions.write(sql -> {
             BatchesRecord row = lockUpload(sql, id, stored);
             row.setSha256(sha256);
-            BatchRows.enter(sql, row, Batch.State.CHECKING, row.getChangedBy(), null);
+            BatchRows.changeState(sql, row, Batch.State.CHECKING, row.getChangedBy(), null);
             if (row.getUploadedBy() != null) {
                 Batches.audit(sql, row, row.getUploadedBy(), OperatorActions.Kind.UPLOAD_BATCH, null);
             }
@@ -170,11 +170,11 @@ public record BatchUploads(Transactions transactions) {
     }
 
     /** Deletes a chunk of an upload that has been unfinished for an hour. Returns whether lines are left to delete. */
-    boolean discard(long id) {
+    boolean deleteIfAbandoned(long id) {
         return transactions.writeBookkeeping(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
             Instant now = DatabaseClock.read(sql);
-            if (row == null || !isDiscarded(row, now)) {
+            if (row == null || !isAbandoned(row, now)) {
                 return false;
             }
             int left = Math.max(0, row.getLineCount() - CHUNK);
@@ -191,7 +191,7 @@ public record BatchUploads(Transactions transactions) {
         });
     }
 
-    static boolean isDiscarded(BatchesRecord row, Instant now) {
+    static boolean isAbandoned(BatchesRecord row, Instant now) {
         return BatchRows.state(row) == Batch.State.UPLOADING
                 && row.getChangedAt().plus(ABANDONED_AFTER).isBefore(now);
     }

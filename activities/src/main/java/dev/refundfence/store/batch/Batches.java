@@ -140,7 +140,7 @@ public record Batches(Transactions transactions, Staff staff) {
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
             row.setEpoch(epoch(sql));
-            BatchRows.enter(sql, row, Batch.State.RUNNING, actor.name(), null);
+            BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
             audit(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
             return null;
         });
@@ -155,7 +155,7 @@ public record Batches(Transactions transactions, Staff staff) {
             Batch.Pause pause = actor.operator() == null ? Batch.Pause.CALLER : Batch.Pause.OPERATOR;
             // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
             if (BatchRows.pause(row) != pause && (actor.operator() != null || !needsOperator(row))) {
-                BatchRows.enterPause(sql, row, pause, actor.name(), reason);
+                BatchRows.changeToPaused(sql, row, pause, actor.name(), reason);
                 audit(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
             }
             return null;
@@ -173,7 +173,7 @@ public record Batches(Transactions transactions, Staff staff) {
             } else if (needsOperator(row)) {
                 return refuse(Obstacle.NOT_ALLOWED, "only an operator can end this pause");
             }
-            BatchRows.enter(sql, row, Batch.State.RUNNING, actor.name(), null);
+            BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
             audit(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
             return null;
         });
@@ -200,7 +200,7 @@ public record Batches(Transactions transactions, Staff staff) {
                 row.setOnTrial(false);
                 row.setTrialUntil(null);
                 row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
-                BatchRows.enter(sql, row, Batch.State.CANCELLED, actor.name(), reason);
+                BatchRows.changeState(sql, row, Batch.State.CANCELLED, actor.name(), reason);
                 audit(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
             }

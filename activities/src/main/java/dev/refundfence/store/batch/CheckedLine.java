@@ -49,10 +49,10 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     /** The payment to register for this line. Only for a verdict that has a captured amount. */
     static Payment payment(String scope, BatchVerdictsRecord checked) {
         var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
-        return new Payment(new Scope(scope), checked.getPaymentId(), at(checked), captured);
+        return new Payment(new Scope(scope), checked.getPaymentId(), providerPayment(checked), captured);
     }
 
-    static Payment.At at(BatchVerdictsRecord checked) {
+    static Payment.At providerPayment(BatchVerdictsRecord checked) {
         return new Payment.At(checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
     }
 
@@ -60,7 +60,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     static void refuse(BatchVerdictsRecord checked, String code, String message) {
         checked.setVerdict(Verdict.REFUSED.word());
         checked.setCode(code);
-        checked.setMessage(BatchRows.bounded(message));
+        checked.setMessage(BatchRows.truncate(message));
     }
 
     /** The amount to refund. Must not be called for a line that was refused before its amount was known. */

@@ -44,10 +44,10 @@ final class CheckedPayments implements KnownPayments {
     private final Set<String> loadedIds = new HashSet<>();
     private final Set<String> loadedProviderIds = new HashSet<>();
     private final Map<String, Entry> byId = new HashMap<>();
-    private final Map<Payment.At, Entry> byPlace = new HashMap<>();
-    private final Set<Planned> ofOtherBatches = new HashSet<>();
+    private final Map<Payment.At, Entry> byProviderPayment = new HashMap<>();
+    private final Set<PendingLine> linesOfOtherBatches = new HashSet<>();
 
-    private record Planned(String paymentId, long amountMinor) {}
+    private record PendingLine(String paymentId, long amountMinor) {}
 
     /** One payment, with what the batch's earlier lines will do to it. Changes of {@code row} are never saved. */
     static final class Entry {
@@ -55,7 +55,7 @@ final class CheckedPayments implements KnownPayments {
         /** The payment's refunds and outflows; null if the payment is not registered yet. */
         final @Nullable PaymentBooks books;
         /** The sum that the batch's earlier lines refund from this payment. */
-        long earlierMinor;
+        long earlierLinesMinor;
 
         Entry(PaymentsRecord row, @Nullable PaymentBooks books) {
             this.row = row;
@@ -63,11 +63,11 @@ final class CheckedPayments implements KnownPayments {
         }
 
         /** A copy whose captured amount is raised to {@code capturedMinor}, if that is higher. */
-        Entry grownTo(long capturedMinor) {
+        Entry withCapturedAtLeast(long capturedMinor) {
             PaymentsRecord copy = row.into(PAYMENTS);
             copy.setCapturedMinor(Math.max(capturedMinor, row.getCapturedMinor()));
             var grown = new Entry(copy, books);
-            grown.earlierMinor = earlierMinor;
+            grown.earlierLinesMinor = earlierLinesMinor;
             return grown;
         }
 
@@ -80,7 +80,7 @@ final class CheckedPayments implements KnownPayments {
                             .orElse(0);
         }
 
-        private boolean hasGivenBack(long amountMinor) {
+        private boolean hasOutflowOf(long amountMinor) {
             if (books == null) {
                 return row.getOutsideMinor() == amountMinor;
             }
@@ -103,7 +103,7 @@ final class CheckedPayments implements KnownPayments {
         if (!loadedProviderIds.contains(at.providerPaymentId())) {
             load(List.of(), List.of(at.providerPaymentId()));
         }
-        return Optional.ofNullable(byPlace.get(at)).map(entry -> StoredPayment.of(entry.row));
+        return Optional.ofNullable(byProviderPayment.get(at)).map(entry -> StoredPayment.of(entry.row));
     }
 
     @Override
@@ -125,14 +125,14 @@ final class CheckedPayments implements KnownPayments {
      * a dashboard refund, or by a line of another open batch.
      */
     boolean looksRepeated(Entry payment, long amountMinor) {
-        return payment.hasGivenBack(amountMinor)
-                || ofOtherBatches.contains(new Planned(payment.row.getPaymentId(), amountMinor));
+        return payment.hasOutflowOf(amountMinor)
+                || linesOfOtherBatches.contains(new PendingLine(payment.row.getPaymentId(), amountMinor));
     }
 
     /** Adds or replaces the entry, so that later lines of the chunk see it. */
     void put(Entry entry) {
         byId.put(entry.row.getPaymentId(), entry);
-        byPlace.put(Balances.at(entry.row), entry);
+        byProviderPayment.put(Balances.at(entry.row), entry);
     }
 
     /** Loads the payments that have one of these ids of the caller, or one of these ids of the provider. */
@@ -143,7 +143,7 @@ final class CheckedPayments implements KnownPayments {
                 if (row.getScope().equals(scope)) {
                     ids.add(row.getPaymentId());
                 } else {
-                    byPlace.put(Balances.at(row), new Entry(row, null));
+                    byProviderPayment.put(Balances.at(row), new Entry(row, null));
                 }
             }
             ids.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID)
@@ -153,7 +153,7 @@ final class CheckedPayments implements KnownPayments {
             ids.removeAll(loadedIds);
             // Read other batches before the payments' books. A line that is accepted between the two reads then
             // shows as a planned line or as a refund, and is not missed by both.
-            ofOtherBatches.addAll(readOtherBatches(sql, ids));
+            linesOfOtherBatches.addAll(readOtherBatches(sql, ids));
             return read(sql, ids);
         });
         entries.forEach(this::put);
@@ -165,7 +165,7 @@ final class CheckedPayments implements KnownPayments {
      * The lines for these payments that the caller's other open batches have not accepted yet. A line whose key is in
      * this batch too is left out, because one key is paid only once.
      */
-    private List<Planned> readOtherBatches(DSLContext sql, Set<String> ids) {
+    private List<PendingLine> readOtherBatches(DSLContext sql, Set<String> ids) {
         Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
                 .from(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.SCOPE.eq(scope), BATCHES.ID.ne(batchId))
@@ -173,7 +173,7 @@ final class CheckedPayments implements KnownPayments {
                 .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
                 .fetchMap(BATCHES.ID, BATCHES.ACCEPTED_LINES);
         var own = BATCH_LINES.as("own");
-        List<Planned> planned = new ArrayList<>();
+        List<PendingLine> planned = new ArrayList<>();
         acceptedLines.forEach((other, accepted) ->
                 planned.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
                         .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
@@ -185,7 +185,7 @@ final class CheckedPayments implements KnownPayments {
                         .andNotExists(DSL.selectOne()
                                 .from(own.forceIndex("ix_batch_lines_key"))
                                 .where(own.BATCH_ID.eq(batchId), own.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))
-                        .fetch(Records.mapping(Planned::new))));
+                        .fetch(Records.mapping(PendingLine::new))));
         return planned;
     }
 
@@ -211,8 +211,8 @@ final class CheckedPayments implements KnownPayments {
                 .forEach(group -> {
                     Payment carried = CheckedLine.payment(scope, group.into(BATCH_VERDICTS));
                     Entry entry = entries.getOrDefault(carried.paymentId(), new Entry(Balances.newRow(carried), null))
-                            .grownTo(carried.captured().minor());
-                    entry.earlierMinor += group.get(taken).longValueExact();
+                            .withCapturedAtLeast(carried.captured().minor());
+                    entry.earlierLinesMinor += group.get(taken).longValueExact();
                     entries.put(carried.paymentId(), entry);
                 });
         return List.copyOf(entries.values());

@@ -48,7 +48,7 @@ public record BacklogCounts(Transactions transactions) {
             .filter(state -> !state.isClosed())
             .toList();
 
-    private static final int OLDEST_AMONG = 50;
+    private static final int AGE_SAMPLE_SIZE = 50;
     private static final Field<Long> OLDEST =
             DSL.field("TIMESTAMPDIFF(SECOND, MIN({0}), {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW);
     private static final Field<Long> LONGEST_WAIT =
@@ -89,8 +89,8 @@ public record BacklogCounts(Transactions transactions) {
                 jobs(sql),
                 oldest(sql),
                 reviews(sql),
-                ofHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MOST),
-                ofHeld(sql, LONGEST_WAIT, 1),
+                aggregateHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MOST),
+                aggregateHeld(sql, LONGEST_WAIT, 1),
                 alerts(sql)));
     }
 
@@ -202,7 +202,7 @@ public record BacklogCounts(Transactions transactions) {
                 sql,
                 group -> group.waitsFor().equals(WaitingRefunds.PROVIDER) || Waits.stopReason(group.waitsFor()) != null,
                 DSL.noCondition(),
-                OLDEST_AMONG);
+                AGE_SAMPLE_SIZE);
         oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, OLDEST)
                 .from(WaitingRefunds.rows(first))
                 .groupBy(REFUND_JOBS.PROVIDER)
@@ -218,7 +218,7 @@ public record BacklogCounts(Transactions transactions) {
     }
 
     /** Applies {@code aggregate} to the held refunds by cause, reading {@code limit} per cause and provider. */
-    private static Map<String, Long> ofHeld(DSLContext sql, Field<Long> aggregate, int limit) {
+    private static Map<String, Long> aggregateHeld(DSLContext sql, Field<Long> aggregate, int limit) {
         var held = WaitingRefunds.oldest(
                 sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD), DSL.noCondition(), limit);
         Map<String, Long> byCause = sql.select(REFUND_JOBS.WAITS_FOR, aggregate)

@@ -14,7 +14,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.database.Witnesses.Heartbeat;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.operations.Identity.Loss;
+import dev.refundfence.store.operations.DatabaseIdentityRow.Loss;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import dev.refundfence.store.operations.Standstills.Cause;
@@ -58,7 +58,7 @@ public final class DatabaseWatch {
     private final Owner.Registry registry;
     private final Settings settings;
 
-    private @Nullable RollCall lastRollCall;
+    private @Nullable InstanceHeartbeats lastHeartbeats;
     // The registry's record as this process last read or wrote it.
     private @Nullable Owner lastOwner;
     private boolean lastWriteFailed;
@@ -194,8 +194,8 @@ public final class DatabaseWatch {
         Owner challenge = owner.challenge(transfersSeen);
         if (!challenge.equals(owner) && write(entry, challenge) && !owner.challenged()) {
             transactions.writeBookkeeping(sql -> {
-                Identity identity = Identity.lock(sql);
-                identity.otherMayCancelFor(settings.lease());
+                DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+                identity.recordOldLeaseEnd(settings.lease());
                 return identity.save();
             });
         }
@@ -206,7 +206,7 @@ public final class DatabaseWatch {
      */
     private Finding checkDatabase(Owner.@Nullable Entry entry) {
         Heartbeat heartbeat = witnesses.nextHeartbeat();
-        Compared compared;
+        Comparison compared;
         try {
             // Believe the result only after the COMMIT, which fails on a primary that has lost its replication group.
             compared = transactions.run(sql -> compare(sql, entry, heartbeat));
@@ -216,19 +216,19 @@ public final class DatabaseWatch {
             throw e;
         }
         Finding found = compared.finding();
-        RollCall others = compared.others();
+        InstanceHeartbeats others = compared.others();
         obstacleInDatabase = switch (found.state()) {
-            case INTACT -> others.isOver() ? null : Cause.DATABASE_RESTARTED;
+            case INTACT -> others.allHaveChecked() ? null : Cause.DATABASE_RESTARTED;
             case QUESTIONED -> Cause.RESTORE_QUESTION_OPEN;
             case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> Cause.DATABASE_NOT_ADOPTED;
         };
         if (!found.isOurs()) {
             return found;
         }
-        lastRollCall = others;
+        lastHeartbeats = others;
         lastOwner = entry == null ? lastOwner : entry.owner();
         witnesses.confirm(heartbeat, found.ours().epoch());
-        if (entry != null && others.isOver()) {
+        if (entry != null && others.allHaveChecked()) {
             witnesses.allHaveChecked(others.serverStart());
         }
         transfersSeen = found.ours().transfers();
@@ -240,34 +240,34 @@ public final class DatabaseWatch {
     }
 
     /** {@code answeredElsewhere}: whether a challenge was answered with a heartbeat that this database lacks. */
-    private record Compared(Finding finding, RollCall others, boolean answeredElsewhere) {}
+    private record Comparison(Finding finding, InstanceHeartbeats others, boolean answeredElsewhere) {}
 
-    private TransactionResult<Compared> compare(DSLContext sql, Owner.@Nullable Entry entry, Heartbeat heartbeat) {
+    private TransactionResult<Comparison> compare(DSLContext sql, Owner.@Nullable Entry entry, Heartbeat heartbeat) {
         Transactions.skipHeartbeat(sql);
         Owner owner = entry == null ? null : entry.owner();
-        RollCall others = RollCall.take(sql, heartbeat.instance(), settings, lastRollCall);
-        Loss unseen = others.unseenLoss(entry != null && owner == null && witnesses.awaitsChecks(others.serverStart()));
-        Instant silentSince = others.silentSince(lastRollCall != null, entry != null && owner == null);
+        InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
+        Loss unseen = others.possibleLossAtRestart(entry != null && owner == null && witnesses.awaitsChecks(others.serverStart()));
+        Instant gapStart = others.heartbeatGapStart(lastHeartbeats != null, entry != null && owner == null);
         // The usual check does not lock the identity row. If an instance froze while holding that lock, no other
         // instance could renew its lease.
-        Identity identity = unseen == null && silentSince == null ? Identity.readIfSettled(sql) : null;
-        boolean isUsual = identity != null && identity.loss(witnesses, heartbeat, owner) == null;
+        DatabaseIdentityRow identity = unseen == null && gapStart == null ? DatabaseIdentityRow.readIfUnchanged(sql) : null;
+        boolean isUsual = identity != null && identity.findLoss(witnesses, heartbeat, owner) == null;
         if (identity == null || !isUsual) {
-            identity = Identity.lock(sql);
+            identity = DatabaseIdentityRow.lock(sql);
         }
         Owner ours = identity.asOwner(heartbeat, transfersSeen);
         if (owner != null && !owner.tables().equals(ours.tables())) {
             return TransactionResult.rollBack(
-                    new Compared(new Finding(State.OTHER_TABLES, ours, owner), others, false));
+                    new Comparison(new Finding(State.OTHER_TABLES, ours, owner), others, false));
         }
         if (owner != null && identity.isReplacedBy(owner)) {
-            identity.touch();
-            return TransactionResult.commit(new Compared(new Finding(State.REPLACED, ours, owner), others, false));
+            identity.requireWritable();
+            return TransactionResult.commit(new Comparison(new Finding(State.REPLACED, ours, owner), others, false));
         }
         if (!isUsual) {
-            note(sql, identity, unseen == null ? identity.loss(witnesses, heartbeat, owner) : unseen, silentSince);
+            recordFindings(sql, identity, unseen == null ? identity.findLoss(witnesses, heartbeat, owner) : unseen, gapStart);
             if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
-                identity.otherMayCancelFor(settings.lease());
+                identity.recordOldLeaseEnd(settings.lease());
             }
             identity.save();
         }
@@ -276,14 +276,14 @@ public final class DatabaseWatch {
                 && owner != null
                 && !owner.challenged()
                 && !identity.hasHeartbeat(owner);
-        identity.beat(heartbeat, entry != null && !lastWriteFailed);
-        others.close(sql);
+        identity.writeHeartbeat(heartbeat, entry != null && !lastWriteFailed);
+        others.markSilentInstancesGone(sql);
         var found = new Finding(identity.state(), isUsual ? ours : identity.asOwner(heartbeat, transfersSeen), owner);
-        return TransactionResult.commit(new Compared(found, others, answeredElsewhere));
+        return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
     }
 
-    private void note(DSLContext sql, Identity identity, @Nullable Loss loss, @Nullable Instant silentSince) {
-        if (silentSince != null) {
+    private void recordFindings(DSLContext sql, DatabaseIdentityRow identity, @Nullable Loss loss, @Nullable Instant gapStart) {
+        if (gapStart != null) {
             identity.forgetFutureHeartbeats();
         }
         if (identity.state() == State.UNADOPTED) {
@@ -294,10 +294,10 @@ public final class DatabaseWatch {
             Transactions.afterCommit(sql, () -> LOG.warn("the database may have lost commits: {}", loss.sign()));
             return;
         }
-        if (silentSince != null) {
-            identity.askWhetherRestoredSince(silentSince);
+        if (gapStart != null) {
+            identity.recordHeartbeatGap(gapStart);
         }
-        if (identity.moveHere()) {
+        if (identity.recordPresentServer()) {
             Transactions.afterCommit(
                     sql, () -> LOG.warn("the database's group has elected server {}", identity.server));
         }
@@ -344,9 +344,9 @@ public final class DatabaseWatch {
         Heartbeat last = witnesses.nextHeartbeat();
         transactions.writeBookkeeping(sql -> {
             // If a commit of this process is missing, it is not marked as gone: that would say that none was lost.
-            Identity identity = Identity.readIfSettled(sql);
-            if (identity != null && identity.loss(witnesses, last, null) == null) {
-                identity.leave(last.instance());
+            DatabaseIdentityRow identity = DatabaseIdentityRow.readIfUnchanged(sql);
+            if (identity != null && identity.findLoss(witnesses, last, null) == null) {
+                identity.markGone(last.instance());
             }
             return true;
         });
@@ -391,7 +391,7 @@ public final class DatabaseWatch {
      */
     public boolean pauseIfUnadopted(String provider) {
         // Under the row's lock, or a check from before the adoption could pause what an operator has just resumed.
-        return transactions.run(sql -> Identity.lock(sql).row.getUnadopted()
+        return transactions.run(sql -> DatabaseIdentityRow.lock(sql).row.getUnadopted()
                 ? ProviderControls.pauseBecause(sql, PAUSE_REASON, provider)
                 : TransactionResult.rollBack(false));
     }
@@ -407,7 +407,7 @@ public final class DatabaseWatch {
     public synchronized boolean confirmNotRestored(Instant since, By by) {
         boolean confirmed = check().state() == State.QUESTIONED
                 && transactions.run(sql -> {
-                    Identity identity = Identity.lock(sql);
+                    DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
                     if (!since.equals(identity.row.getSilentSince())) {
                         return TransactionResult.rollBack(false);
                     }
@@ -456,7 +456,7 @@ public final class DatabaseWatch {
     private void requireTransfers(long known, boolean checked) {
         DatabaseIdentityRecord row = transactions.read(sql -> sql.fetchSingle(DATABASE_IDENTITY));
         Instant lostFrom = row.getSilentSince() == null ? row.getLostFrom() : row.getCheckedUntil();
-        long missing = known - transactions.read(Identity::countTransfers);
+        long missing = known - transactions.read(DatabaseIdentityRow::countTransfers);
         if (missing > 0) {
             throw new TransfersLostException(missing, lostFrom);
         }
@@ -468,7 +468,7 @@ public final class DatabaseWatch {
     }
 
     private TransactionResult<Boolean> adopt(DSLContext sql, Owner next, By by) {
-        Identity identity = Identity.lock(sql);
+        DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
         if (!identity.server.equals(next.server()) || identity.row.getEpoch() >= next.epoch()) {
             return TransactionResult.rollBack(false);
         }
@@ -476,8 +476,8 @@ public final class DatabaseWatch {
         return resume(sql, identity, new Action(by.who(), Kind.ADOPT_DATABASE, null, null, by.why()), by);
     }
 
-    private static TransactionResult<Boolean> resume(DSLContext sql, Identity identity, Action decision, By by) {
-        identity.settle();
+    private static TransactionResult<Boolean> resume(DSLContext sql, DatabaseIdentityRow identity, Action decision, By by) {
+        identity.allowSends();
         OperatorActions.record(sql, decision);
         sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.CHANGED_AT)
                 .from(PROVIDER_CONTROLS)

@@ -74,9 +74,9 @@ public final class PersonalContent {
 
     private static final Condition IS_REFUNDS_PAYMENT = isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID);
 
-    private static final List<Place> PLACES = List.of(
-            new Place(REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), IS_REFUNDS_PAYMENT))),
-            new Place(
+    private static final List<ErasableTable> TABLES = List.of(
+            new ErasableTable(REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), IS_REFUNDS_PAYMENT))),
+            new ErasableTable(
                     PROVIDER_OBSERVATIONS,
                     Orphans.IS_OPEN,
                     List.of(
@@ -95,11 +95,11 @@ public final class PersonalContent {
                                     OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))),
-            new Place(
+            new ErasableTable(
                     REVIEW_RESOLUTIONS,
                     REVIEW_RESOLUTIONS.PROVIDER.isNotNull().and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)),
                     List.of(link(List.of(), isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
-            new Place(
+            new ErasableTable(
                     OPERATOR_ACTIONS,
                     DSL.falseCondition(),
                     List.of(
@@ -113,7 +113,7 @@ public final class PersonalContent {
                                     IS_REFUNDS_PAYMENT,
                                     REFUND_JOBS.SCOPE.eq(OPERATOR_ACTIONS.SCOPE),
                                     REFUND_JOBS.OPERATION_KEY.eq(OPERATOR_ACTIONS.OPERATION_KEY)))),
-            new Place(
+            new ErasableTable(
                     BATCH_LINES,
                     exists(
                             List.of(BATCHES),
@@ -134,8 +134,8 @@ public final class PersonalContent {
                                     BATCHES.SCOPE.eq(REFUND_JOBS.SCOPE),
                                     BATCHES.ID.eq(BATCH_LINES.BATCH_ID),
                                     REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))),
-            new Place(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
-            new Place(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));
+            new ErasableTable(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
+            new ErasableTable(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));
 
     private final Transactions transactions;
     private final List<RollingScan> expired;
@@ -143,7 +143,7 @@ public final class PersonalContent {
     /** {@code retention}: how long text is kept after it was stored, by the database's clock. */
     public PersonalContent(Transactions transactions, Duration retention) {
         this.transactions = transactions;
-        this.expired = PLACES.stream().map(place -> place.olderThan(retention)).toList();
+        this.expired = TABLES.stream().map(place -> place.olderThan(retention)).toList();
     }
 
     /** The result of {@link #erase}. */
@@ -171,7 +171,7 @@ public final class PersonalContent {
                 return TransactionResult.rollBack(new Answer.InUse());
             }
             int rows = 0;
-            for (Place place : PLACES) {
+            for (ErasableTable place : TABLES) {
                 for (Link link : place.links()) {
                     List<Record> linked = place.find(sql, link, isThisPayment);
                     if (linked.stream().anyMatch(row -> row.get(IN_USE, Boolean.class))) {
@@ -192,8 +192,8 @@ public final class PersonalContent {
      */
     public int expireNext() {
         int rows = 0;
-        for (int i = 0; i < PLACES.size(); i++) {
-            Place place = PLACES.get(i);
+        for (int i = 0; i < TABLES.size(); i++) {
+            ErasableTable place = TABLES.get(i);
             RollingScan scan = expired.get(i);
             List<Record> due = transactions.read(sql -> scan.next(sql, place.isUnused(), RollingScan.WINDOW));
             rows += due.isEmpty() ? 0 : transactions.writeBookkeeping(sql -> place.erase(sql, due));
@@ -210,7 +210,7 @@ public final class PersonalContent {
      * @param isInUse selects the rows whose text is still needed, whatever their payment's state
      * @param links the ways in which a row can belong to a payment. A row without a payment only expires
      */
-    private record Place(Table<?> table, Condition isInUse, List<Link> links) {
+    private record ErasableTable(Table<?> table, Condition isInUse, List<Link> links) {
 
         private Field<Instant> since() {
             return Objects.requireNonNull(table.field(REFUND_JOBS.CONTENT_SINCE));

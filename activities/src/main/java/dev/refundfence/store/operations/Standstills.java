@@ -145,13 +145,13 @@ public record Standstills(
     public Report check() {
         return transactions.read(sql -> {
             Instant now = DatabaseClock.read(sql);
-            Map<Account, List<Waiting>> samples = new LinkedHashMap<>();
+            Map<Account, List<QueuedRefund>> samples = new LinkedHashMap<>();
             Map<String, Duration> queueWaits = new HashMap<>();
             for (WorkQueue queue : WorkQueue.readAll(sql)) {
                 if (!queue.isOfOutflows() && queue.lane() != Lane.POLL && queue.lane() != Lane.NO_CALL) {
                     samples.computeIfAbsent(
                                     new Account(queue.provider(), queue.account()), account -> new ArrayList<>())
-                            .addAll(bothEnds(sql, queue));
+                            .addAll(sampleBothEnds(sql, queue));
                 }
                 if (queue.lane().sends() && queue.firstDueAt().isBefore(now)) {
                     queueWaits.merge(
@@ -162,7 +162,7 @@ public record Standstills(
             }
             List<Standstill> standstills = new ArrayList<>();
             samples.forEach((account, sample) -> {
-                Waiting stuck = stuck(sql, account, sample, now.minus(PATIENCE));
+                QueuedRefund stuck = findStuck(sql, account, sample, now.minus(PATIENCE));
                 if (stuck != null) {
                     standstills.add(new Standstill(
                             account.provider(), cause(sql, account, sample, now), Jobs.key(stuck.row())));
@@ -190,9 +190,9 @@ public record Standstills(
      * Finds a refund that has waited since that time for a send or a look-up, while the provider has answered no such
      * call for any refund. Null if there is none.
      */
-    private static @Nullable Waiting stuck(DSLContext sql, Account account, List<Waiting> sample, Instant since) {
+    private static @Nullable QueuedRefund findStuck(DSLContext sql, Account account, List<QueuedRefund> sample, Instant since) {
         for (NextAction kind : NextAction.values()) {
-            Optional<Waiting> stuck = sample.stream()
+            Optional<QueuedRefund> stuck = sample.stream()
                     .filter(waiting -> waiting.waitsFor(kind) && waiting.isDueSince(since))
                     .findFirst()
                     .filter(waiting -> !hasStoppedForOwnCause(sql, account, kind, since))
@@ -200,7 +200,7 @@ public record Standstills(
                             .filter(waiting -> waiting.waitsFor(kind) && waiting.isInOutageSince(since))
                             .findFirst())
                     .filter(waiting -> !hasAnswered(sql, account, kind, since))
-                    .or(() -> unanswered(sql, account, sample, kind, since));
+                    .or(() -> findUnanswered(sql, account, sample, kind, since));
             if (stuck.isPresent()) {
                 return stuck.get();
             }
@@ -209,9 +209,9 @@ public record Standstills(
     }
 
     /** Finds a refund whose last two calls of this kind got no answer, if no other refund's call got one either. */
-    private static Optional<Waiting> unanswered(
-            DSLContext sql, Account account, List<Waiting> sample, NextAction kind, Instant since) {
-        Function<Waiting, Instant> begun =
+    private static Optional<QueuedRefund> findUnanswered(
+            DSLContext sql, Account account, List<QueuedRefund> sample, NextAction kind, Instant since) {
+        Function<QueuedRefund, Instant> begun =
                 waiting -> waiting.lastTwoCalls(kind).getLast().getClaimedAt();
         return sample.stream()
                 .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isUnansweredTwice(kind))
@@ -253,7 +253,7 @@ public record Standstills(
                 .isPresent();
     }
 
-    private Cause cause(DSLContext sql, Account account, List<Waiting> sample, Instant now) {
+    private Cause cause(DSLContext sql, Account account, List<QueuedRefund> sample, Instant now) {
         Cause found = obstacle.get();
         if (found != null) {
             return found;
@@ -285,7 +285,7 @@ public record Standstills(
     private record Account(String provider, String name) {}
 
     /** A refund in a queue, with its last {@link #CLAIMS_READ} claims or as many as it has, the newest first. */
-    private record Waiting(RefundJobsRecord row, List<RefundAttemptsRecord> claims) {
+    private record QueuedRefund(RefundJobsRecord row, List<RefundAttemptsRecord> claims) {
 
         boolean waitsFor(NextAction kind) {
             return row.getNextAction().equals(kind.word());
@@ -294,7 +294,7 @@ public record Standstills(
         // If the refund has the provider's id, a look-up has found it, and its unanswered sends no longer count.
         boolean isUnansweredTwice(NextAction kind) {
             return (kind != NextAction.SEND || row.getProviderRefundId() == null)
-                    && lastTwoCalls(kind).stream().filter(Waiting::isUnanswered).count() == 2;
+                    && lastTwoCalls(kind).stream().filter(QueuedRefund::isUnanswered).count() == 2;
         }
 
         List<RefundAttemptsRecord> lastTwoCalls(NextAction kind) {
@@ -327,7 +327,7 @@ public record Standstills(
 
         boolean wasUnanswered() {
             return StopReason.UNREACHABLE.word().equals(row.getWaitsFor())
-                    || claims.stream().anyMatch(Waiting::isUnanswered);
+                    || claims.stream().anyMatch(QueuedRefund::isUnanswered);
         }
 
         // At a provider without idempotency keys, a look-up reads the payment's refunded total. Getting that total
@@ -338,7 +338,7 @@ public record Standstills(
         }
     }
 
-    private static List<Waiting> bothEnds(DSLContext sql, WorkQueue queue) {
+    private static List<QueuedRefund> sampleBothEnds(DSLContext sql, WorkQueue queue) {
         Map<Long, RefundJobsRecord> rows = new LinkedHashMap<>();
         for (var order : List.of(REFUND_JOBS.DUE_AT.asc(), REFUND_JOBS.DUE_AT.desc())) {
             sql.select(REFUND_JOBS.fields())
@@ -360,7 +360,7 @@ public record Standstills(
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .fetchGroups(REFUND_ATTEMPTS.JOB_ID, attempt -> attempt);
         return rows.values().stream()
-                .map(row -> new Waiting(row, tries.getOrDefault(row.getId(), List.of())))
+                .map(row -> new QueuedRefund(row, tries.getOrDefault(row.getId(), List.of())))
                 .toList();
     }
 }

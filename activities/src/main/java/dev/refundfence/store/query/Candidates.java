@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condition period, int size) {
 
     /** The size of a window whose rows lie next to each other on disk. */
-    private static final int ADJACENT = 10_000;
+    private static final int ADJACENT_WINDOW_SIZE = 10_000;
 
     /** The size of a window whose rows may each be on a page of their own. */
-    private static final int SCATTERED = 1_000;
+    private static final int SCATTERED_WINDOW_SIZE = 1_000;
 
     static final Field<Long> ID = DSL.field(DSL.name("candidates", "id"), Long.class);
     static final Field<Instant> AT = DSL.field(DSL.name("candidates", "at"), OUTFLOWS.BOOKED_AT.getDataType());
@@ -64,29 +64,29 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     static Candidates of(RefundFilter filter, @Nullable SearchText text, Condition wanted) {
         RefundFilter.Ids ids = filter.ids();
         if (ids.paymentId() != null || ids.providerRefundId() != null || ids.bankReference() != null) {
-            return byRequest(filter, List.of(new Range(index(ids), wanted)), SCATTERED);
+            return byRequestTime(filter, List.of(new Range(index(ids), wanted)), SCATTERED_WINDOW_SIZE);
         }
         if (text != null) {
-            return byRequest(filter, text.ranges(), SCATTERED);
+            return byRequestTime(filter, text.ranges(), SCATTERED_WINDOW_SIZE);
         }
         if (ids.batchId() != null) {
             Range ofBatch = new Range("ix_refund_jobs_batch_created", REFUND_JOBS.BATCH_ID.eq(ids.batchId()));
-            return byRequest(filter, List.of(ofBatch), ADJACENT);
+            return byRequestTime(filter, List.of(ofBatch), ADJACENT_WINDOW_SIZE);
         }
         if (filter.givenBack()) {
             Range booked = new Range(OUTFLOWS.forceIndex("ix_outflows_booked"), OUTFLOWS.BOOKED_AT.isNotNull());
             Condition period = within(OUTFLOWS.BOOKED_AT, filter.from(), filter.until());
-            return new Candidates(List.of(booked), OUTFLOWS.BOOKED_AT, OUTFLOWS.JOB_ID, period, ADJACENT);
+            return new Candidates(List.of(booked), OUTFLOWS.BOOKED_AT, OUTFLOWS.JOB_ID, period, ADJACENT_WINDOW_SIZE);
         }
-        List<Range> narrower = narrower(filter);
+        List<Range> narrower = rangesByCallerAndState(filter);
         return narrower.isEmpty()
-                ? byRequest(filter, List.of(new Range("ix_refund_jobs_created", DSL.noCondition())), ADJACENT)
-                : byRequest(filter, narrower, SCATTERED);
+                ? byRequestTime(filter, List.of(new Range("ix_refund_jobs_created", DSL.noCondition())), ADJACENT_WINDOW_SIZE)
+                : byRequestTime(filter, narrower, SCATTERED_WINDOW_SIZE);
     }
 
     // Orders by the time of the request. A filter on the time of booking gives no lower bound for that time, because a
     // refund may have been requested long before it was booked.
-    private static Candidates byRequest(RefundFilter filter, List<Range> ranges, int size) {
+    private static Candidates byRequestTime(RefundFilter filter, List<Range> ranges, int size) {
         Condition period = within(REFUND_JOBS.CREATED_AT, filter.givenBack() ? null : filter.from(), filter.until());
         return new Candidates(ranges, REFUND_JOBS.CREATED_AT, REFUND_JOBS.ID, period, size);
     }
@@ -99,7 +99,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
         return ids.providerRefundId() == null ? "PRIMARY" : "ix_refund_jobs_find_by_provider_id";
     }
 
-    private static List<Range> narrower(RefundFilter filter) {
+    private static List<Range> rangesByCallerAndState(RefundFilter filter) {
         Condition scope = filter.scope() == null ? null : REFUND_JOBS.SCOPE.eq(filter.scope());
         // Nearly all refunds have succeeded, so an index on that state narrows nothing. One caller's list still uses
         // it, because its pages are then full.

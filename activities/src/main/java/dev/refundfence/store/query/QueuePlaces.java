@@ -58,12 +58,12 @@ public record QueuePlaces(Transactions transactions, Function<String, @Nullable 
             if (row == null || !Worded.parse(Lane.class, row.getLane()).sends()) {
                 return null;
             }
-            long position = ahead(sql, row) + 1;
-            return new Place(position, position == MOST_COUNTED ? null : expected(sql, row.getProvider(), position));
+            long position = countAhead(sql, row) + 1;
+            return new Place(position, position == MOST_COUNTED ? null : expectedSendAt(sql, row.getProvider(), position));
         });
     }
 
-    private static long ahead(DSLContext sql, RefundJobsRecord row) {
+    private static long countAhead(DSLContext sql, RefundJobsRecord row) {
         return sql.fetchCount(DSL.selectOne()
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                 .where(
@@ -80,7 +80,7 @@ public record QueuePlaces(Transactions transactions, Function<String, @Nullable 
                 .asTable("front"));
     }
 
-    private @Nullable Instant expected(DSLContext sql, String provider, long position) {
+    private @Nullable Instant expectedSendAt(DSLContext sql, String provider, long position) {
         ProviderContract contract = contracts.apply(provider);
         ProviderControlsRecord controls = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
         if (contract == null || (controls != null && controls.getSendsPaused())) {

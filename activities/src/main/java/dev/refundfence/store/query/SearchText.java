@@ -45,7 +45,7 @@ record SearchText(List<Range> ranges, Condition matches) {
     private static final Pattern NUMBER = Pattern.compile("(?:\\p{L}+[.:]?\\h+){0,2}#?(\\d{1,20})");
     private static final Pattern NUMBERED_ID = Pattern.compile("(.*\\D)?(\\d+)");
     private static final int SAMPLED_REFUNDS = 200;
-    private static final int MOST_PREFIXES = 10;
+    private static final int MAX_PREFIXES = 10;
     private static final Pattern WHOLE = Pattern.compile("\\d+|\\d{1,3}([.,']\\d{2,3})*[.,']\\d{3}");
 
     private static final Map<Integer, List<String>> CURRENCIES_BY_DECIMALS = Currency.getAvailableCurrencies().stream()
@@ -55,7 +55,7 @@ record SearchText(List<Range> ranges, Condition matches) {
 
     static SearchText of(DSLContext sql, String text) {
         Set<String> ids = ids(sql, text);
-        Condition named = REFUND_JOBS.ID.in(named(sql, text, ids));
+        Condition named = REFUND_JOBS.ID.in(refundsWithId(sql, text, ids));
         List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
         List<Condition> matches = new ArrayList<>(List.of(named));
         for (PaymentsRecord payment : payments(sql, ids)) {
@@ -78,7 +78,7 @@ record SearchText(List<Range> ranges, Condition matches) {
      * is appended to the commonest prefixes among the newest refunds.
      */
     static Set<String> ids(DSLContext sql, String text) {
-        Set<String> ids = anyCase(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
+        Set<String> ids = spellingsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
         for (String scope : scopes(sql)) {
             ids.addAll(CaseInsensitiveLookup.spellings(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.SCOPE.eq(scope), text));
             ids.addAll(
@@ -105,7 +105,7 @@ record SearchText(List<Range> ranges, Condition matches) {
                         Collectors.mapping(id -> id.group(2), Collectors.toList())));
         digitsByPrefix.entrySet().stream()
                 .sorted(Comparator.comparingInt(form -> -form.getValue().size()))
-                .limit(MOST_PREFIXES)
+                .limit(MAX_PREFIXES)
                 .forEach(form -> {
                     int zeros = Math.max(0, form.getValue().getFirst().length() - number.length());
                     ids.add(form.getKey() + number);
@@ -134,19 +134,19 @@ record SearchText(List<Range> ranges, Condition matches) {
         return Stream.iterate(next.apply(""), Objects::nonNull, next).toList();
     }
 
-    private static List<Long> named(DSLContext sql, String text, Set<String> keys) {
+    private static List<Long> refundsWithId(DSLContext sql, String text, Set<String> keys) {
         // Banks print a reference with blanks between groups of digits, so it is also tried without them.
-        Set<String> references = anyCase(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
-        references.addAll(anyCase(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
+        Set<String> references = spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
+        references.addAll(spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
         Select<Record1<Long>> named = jobs(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
-                .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.in(anyCase(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
-                .union(jobs(REFUND_JOBS.PROVIDER_KEY.in(anyCase(sql, REFUND_JOBS.PROVIDER_KEY, text))))
+                .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
+                .union(jobs(REFUND_JOBS.PROVIDER_KEY.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
                 .union(withBankReference(references.toArray(String[]::new)));
         return sql.fetch(named).map(Record1::value1);
     }
 
     /** The text, and the column's values that differ from it only in case. The column must begin an index. */
-    private static Set<String> anyCase(DSLContext sql, TableField<?, String> column, String text) {
+    private static Set<String> spellingsIn(DSLContext sql, TableField<?, String> column, String text) {
         Set<String> spellings = new HashSet<>(Set.of(text));
         spellings.addAll(CaseInsensitiveLookup.spellings(sql, column, DSL.noCondition(), text));
         return spellings;

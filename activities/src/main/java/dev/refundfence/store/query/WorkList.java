@@ -39,7 +39,7 @@ public record WorkList(Transactions transactions) {
     /** The cause of a refund that waits for a top-up, whether the provider has refused it or queued it. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
-    private static final Set<String> BESIDES_REVIEWS =
+    private static final Set<String> OTHER_LISTED_WAITS =
             Set.of(WaitingRefunds.RETURNED, Reviews.HELD_APPROVAL, Waits.cause(Hold.DISPUTED), WaitingRefunds.TOP_UP);
 
     private static final Field<Long> ID = DSL.field(DSL.name("id"), Long.class);
@@ -73,7 +73,7 @@ public record WorkList(Transactions transactions) {
             case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
             case CAUSE -> List.of(CAUSE, SINCE, ID);
         };
-        return transactions.read(sql -> sql.selectFrom(Reviews.oldest(sql, BESIDES_REVIEWS, null, null))
+        return transactions.read(sql -> sql.selectFrom(Reviews.oldest(sql, OTHER_LISTED_WAITS, null, null))
                 .where(equalIfGiven(CAUSE, cause))
                 .orderBy(fields)
                 .limit(limit)
@@ -100,7 +100,7 @@ public record WorkList(Transactions transactions) {
     public @Nullable OpenReview find(RefundKey key) {
         return transactions
                 .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
-                        .map(refund -> Reviews.of(refund, BESIDES_REVIEWS))
+                        .map(refund -> Reviews.of(refund, OTHER_LISTED_WAITS))
                         .flatMap(entries -> sql.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
                 .orElse(null);
     }
@@ -109,7 +109,7 @@ public record WorkList(Transactions transactions) {
     public List<Total> totals() {
         Field<String> cause = CAUSE.as("cause");
         return transactions.read(sql -> sql.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
-                .from(Reviews.oldest(sql, BESIDES_REVIEWS, null, null))
+                .from(Reviews.oldest(sql, OTHER_LISTED_WAITS, null, null))
                 .groupBy(cause, CURRENCY)
                 .orderBy(cause, CURRENCY)
                 .fetch(Records.mapping(Total::new)));

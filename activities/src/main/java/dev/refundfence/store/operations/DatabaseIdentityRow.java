@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * live on, and which period of commits they may have lost. This class compares it with the server that the transaction
  * really runs on (docs/explanation/failover.md).
  */
-final class Identity {
+final class DatabaseIdentityRow {
 
     /**
      * A second loss of commits within this time extends the first, however short the post-failover window is. A lost
@@ -43,7 +43,7 @@ final class Identity {
     private final DSLContext sql;
     private final @Nullable String group;
 
-    private Identity(DSLContext sql, String server, @Nullable String group, DatabaseIdentityRecord row) {
+    private DatabaseIdentityRow(DSLContext sql, String server, @Nullable String group, DatabaseIdentityRecord row) {
         this.sql = sql;
         this.server = server;
         this.group = group;
@@ -54,14 +54,14 @@ final class Identity {
      * Locks the row, and creates it with the present server on first use. Fails on a read-only server, whose tables may
      * be out of date.
      */
-    static Identity lock(DSLContext sql) {
+    static DatabaseIdentityRow lock(DSLContext sql) {
         String server = server(sql);
         String group = ReplicationGroup.read(sql).id();
         sql.execute(
                 "INSERT INTO database_identity (id, server, server_group) VALUES (1, ?, ?) ON DUPLICATE KEY UPDATE id = id",
                 server,
                 group);
-        return new Identity(
+        return new DatabaseIdentityRow(
                 sql,
                 server,
                 group,
@@ -69,7 +69,7 @@ final class Identity {
     }
 
     /** Reads the row without a lock. Null if a loss awaits an operator, or the server or its group has changed. */
-    static @Nullable Identity readIfSettled(DSLContext sql) {
+    static @Nullable DatabaseIdentityRow readIfUnchanged(DSLContext sql) {
         String server = server(sql);
         String group = ReplicationGroup.read(sql).id();
         DatabaseIdentityRecord row = sql.selectFrom(DATABASE_IDENTITY).fetchOne();
@@ -77,7 +77,7 @@ final class Identity {
                         && !row.getUnadopted()
                         && server.equals(row.getServer())
                         && Objects.equals(group, row.getServerGroup())
-                ? new Identity(sql, server, group, row)
+                ? new DatabaseIdentityRow(sql, server, group, row)
                 : null;
     }
 
@@ -121,13 +121,13 @@ final class Identity {
     }
 
     /** Whether this is the recorded server, or another member of the recorded replication group. */
-    private boolean isAtHome() {
+    private boolean isOnRecordedServer() {
         return server.equals(row.getServer()) || (group != null && group.equals(row.getServerGroup()));
     }
 
     /** Whether this is an old primary, and {@code owner} the server that was adopted in its place. */
     boolean isReplacedBy(Owner owner) {
-        return owner.epoch() > row.getEpoch() && isAtHome() && !owner.server().equals(server);
+        return owner.epoch() > row.getEpoch() && isOnRecordedServer() && !owner.server().equals(server);
     }
 
     /**
@@ -135,9 +135,9 @@ final class Identity {
      * null if there is no sign of one. {@code owner} is Temporal's record, and null if there is none.
      */
     @Nullable
-    Loss loss(Witnesses witnesses, Heartbeat heartbeat, @Nullable Owner owner) {
+    Loss findLoss(Witnesses witnesses, Heartbeat heartbeat, @Nullable Owner owner) {
         Set<String> self = Set.of(heartbeat.instance());
-        if (!isAtHome()) {
+        if (!isOnRecordedServer()) {
             return new Loss("it is on another server (" + row.getServer() + " then, " + server + " now)", self);
         }
         if (!heartbeat.findsTransitions(sql, row.getEpoch())
@@ -164,7 +164,7 @@ final class Identity {
                         DSL.max(HEARTBEATS.CHECKED_AT)))
                 .from(HEARTBEATS));
         recordLossFrom(row.getSilentSince() == null ? from : row.getCheckedUntil());
-        otherMayCancelFor(lease);
+        recordOldLeaseEnd(lease);
     }
 
     private void recordLossFrom(@Nullable Instant from) {
@@ -191,7 +191,7 @@ final class Identity {
      * Records a gap in the heartbeats, which stops all sends until an operator says whether the database was restored.
      * The times of an earlier loss are left alone, so that the answer "no" changes nothing.
      */
-    void askWhetherRestoredSince(Instant since) {
+    void recordHeartbeatGap(Instant since) {
         Instant now = DatabaseClock.read(sql).truncatedTo(ChronoUnit.SECONDS);
         row.setUnadopted(true);
         row.setSilentUntil(now);
@@ -209,7 +209,7 @@ final class Identity {
     }
 
     /** Records that an instance on the old database may still confirm cancels for one lease from now. */
-    void otherMayCancelFor(Duration lease) {
+    void recordOldLeaseEnd(Duration lease) {
         row.setOldBefore(DatabaseClock.read(sql).plus(lease));
     }
 
@@ -223,25 +223,25 @@ final class Identity {
         row.setEpoch(epoch);
         row.setLostUntil(lostUntil);
         row.setDoubtUntil(lostUntil.plus(settings.postFailoverWindow()));
-        moveHere();
+        recordPresentServer();
     }
 
     /** Clears the mark that stops all sends, and saves the row. */
-    void settle() {
+    void allowSends() {
         row.setUnadopted(false);
         closeQuestion();
         save();
     }
 
     /** Records the present server as the one that the tables live on. Returns whether the server has changed. */
-    boolean moveHere() {
+    boolean recordPresentServer() {
         boolean moves = !server.equals(row.getServer());
         row.setServer(server);
         row.setServerGroup(group);
         return moves;
     }
 
-    void beat(Heartbeat heartbeat, boolean temporalWorks) {
+    void writeHeartbeat(Heartbeat heartbeat, boolean temporalWorks) {
         sql.execute(
                 "INSERT INTO heartbeats (instance, beat, at, checked_at) VALUES (?, ?, UTC_TIMESTAMP(6), IF(?, UTC_TIMESTAMP(6), NULL))"
                         + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6),"
@@ -253,7 +253,7 @@ final class Identity {
                 temporalWorks);
     }
 
-    void leave(String instance) {
+    void markGone(String instance) {
         sql.update(HEARTBEATS)
                 .set(HEARTBEATS.GONE, true)
                 .where(HEARTBEATS.INSTANCE.eq(instance))
@@ -261,7 +261,7 @@ final class Identity {
     }
 
     /** Writes a dummy row, so that the COMMIT fails on a server that takes no writes. Dated 1970, it counts as no instance's heartbeat. */
-    void touch() {
+    void requireWritable() {
         sql.execute("INSERT INTO heartbeats (instance, beat, at) VALUES ('refused', 0, '1970-01-01')"
                 + " ON DUPLICATE KEY UPDATE beat = beat + 1");
     }

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param row the batch's row, locked in the transaction of {@code sql}
  */
-record BatchWatch(DSLContext sql, BatchesRecord row) {
-    private static final Logger LOG = LoggerFactory.getLogger(BatchWatch.class);
+record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchStateMonitor.class);
 
     /**
      * Makes the first state change that is due, and returns whether there was one.
@@ -58,16 +58,16 @@ record BatchWatch(DSLContext sql, BatchesRecord row) {
             return pause(Batch.Pause.FAILOVER, null);
         }
         if (pause == Batch.Pause.LOW_BALANCE && LowBalances.providerOf(sql, row.getId(), Instant.EPOCH) == null) {
-            BatchRows.enter(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
+            BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
             return true;
         }
-        if (!BatchRows.sends(row)) {
+        if (!BatchRows.maySend(row)) {
             return false;
         }
         // Only low-balance refusals since the last state change count. Otherwise a resumed batch would pause at once.
         String lacksBalance = LowBalances.providerOf(sql, row.getId(), row.getChangedAt());
         return lacksBalance == null
-                ? row.getTrialUntil() != null && judgeTrial()
+                ? row.getTrialUntil() != null && evaluateTrial()
                 : pause(Batch.Pause.LOW_BALANCE, lacksBalance);
     }
 
@@ -76,7 +76,7 @@ record BatchWatch(DSLContext sql, BatchesRecord row) {
      * the provider has captured less than the file says: the batch pauses. Once no cause can reach six, the other lines
      * are released. Refunds that are retried during an outage do not count as failed.
      */
-    private boolean judgeTrial() {
+    private boolean evaluateTrial() {
         Instant until = row.getTrialUntil();
         List<RefundJobsRecord> first = sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
                 .where(REFUND_JOBS.BATCH_ID.eq(row.getId()), REFUND_JOBS.CREATED_AT.le(until))
@@ -116,7 +116,7 @@ record BatchWatch(DSLContext sql, BatchesRecord row) {
     }
 
     private boolean pause(Batch.Pause pause, @Nullable String note) {
-        BatchRows.enterPause(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
+        BatchRows.changeToPaused(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
         Transactions.afterCommit(
                 sql, () -> LOG.warn("batch_paused: batch {} has paused itself: {}", row.getId(), pause.word()));
         return true;
@@ -136,7 +136,7 @@ record BatchWatch(DSLContext sql, BatchesRecord row) {
         if (BatchRows.state(row) == Batch.State.CANCELLED) {
             row.update();
         } else {
-            BatchRows.enter(sql, row, Batch.State.FINISHED, Transitions.SYSTEM_ACTOR, null);
+            BatchRows.changeState(sql, row, Batch.State.FINISHED, Transitions.SYSTEM_ACTOR, null);
         }
         ObjectNode event = JsonNodeFactory.instance.objectNode();
         event.put("batch_id", row.getId());

@@ -20,40 +20,40 @@ import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
  * Validates {@link RefundsProperties} by its annotations, and by the rules that annotations cannot express. It collects
  * all errors, so that one failed start reports them together.
  */
-final class SettingsRules {
+final class SettingsValidator {
 
-    private SettingsRules() {}
+    private SettingsValidator() {}
 
     static List<String> faults(RefundsProperties settings) {
-        List<String> faults = new ArrayList<>(InstalledProviders.faults());
-        require(faults, RefundsProperties.Db.isUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
+        List<String> errors = new ArrayList<>(InstalledProviders.faults());
+        require(errors, RefundsProperties.Db.isUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
         try (ValidatorFactory validators = Validation.byDefaultProvider()
                 .configure()
                 .messageInterpolator(new ParameterMessageInterpolator())
                 .buildValidatorFactory()) {
             validators.getValidator().validate(settings).stream()
-                    .map(SettingsRules::fault)
+                    .map(SettingsValidator::describe)
                     .sorted()
-                    .forEach(faults::add);
+                    .forEach(errors::add);
         }
         settings.enabledProviders()
                 .forEach((name, provider) ->
-                        provider.faults().forEach(fault -> faults.add("refunds.providers." + name + "." + fault)));
+                        provider.faults().forEach(error -> errors.add("refunds.providers." + name + "." + error)));
         Set<String> names = new HashSet<>();
         settings.operators()
                 .forEach(operator -> require(
-                        faults,
+                        errors,
                         names.add(operator.name().toLowerCase(Locale.ROOT)),
                         "refunds.operators has a name twice; names are case-insensitive"));
         require(
-                faults,
+                errors,
                 settings.desk().sessionKey().matches("\\S{32,}")
                         || (settings.operators().isEmpty() && !settings.sso().isOn()),
                 "refunds.desk.session-key (REFUNDS_DESK_SESSION_KEY) must be a random secret of at least 32 characters,"
                         + " the same on all instances (openssl rand -hex 32)");
-        faults.addAll(settings.sso().faults());
+        errors.addAll(settings.sso().faults());
         require(
-                faults,
+                errors,
                 !settings.sso().isOn()
                         || settings.operators().stream()
                                 .allMatch(operator -> !operator.person().isEmpty()
@@ -62,26 +62,26 @@ final class SettingsRules {
                         + " value of refunds.sso.person-claim for whoever knows the password, who could otherwise approve their own proposal");
         Set<String> keys = new HashSet<>();
         settings.clients().forEach((scope, client) -> {
-            ClientSecrets.read("refunds.clients", scope, client.secrets(), faults);
-            checkAmounts(faults, "refunds.clients." + scope + ".limits.", client.limits());
+            ClientSecrets.read("refunds.clients", scope, client.secrets(), errors);
+            checkAmounts(errors, "refunds.clients." + scope + ".limits.", client.limits());
             require(
-                    faults,
+                    errors,
                     client.bearerKeyHashes().stream().allMatch(keys::add),
                     "refunds.clients." + scope + ".bearer-key-hashes has a key that is already in use");
             RefundsProperties.Hook hook = client.events();
             if (hook.isSet()) {
-                read(faults, "refunds.clients." + scope + ".events.url", () -> Webhook.address(hook.url()));
-                read(faults, "refunds.clients." + scope + ".events.secret", () -> WebhookSecret.of(hook.secret()));
+                checkParses(errors, "refunds.clients." + scope + ".events.url", () -> Webhook.address(hook.url()));
+                checkParses(errors, "refunds.clients." + scope + ".events.secret", () -> WebhookSecret.of(hook.secret()));
             }
         });
         checkAmounts(
-                faults, "refunds.review.four-eyes-above.", settings.review().fourEyesAbove());
-        checkAmounts(faults, "refunds.approval.above.", settings.approval().above());
-        return List.copyOf(faults);
+                errors, "refunds.review.four-eyes-above.", settings.review().fourEyesAbove());
+        checkAmounts(errors, "refunds.approval.above.", settings.approval().above());
+        return List.copyOf(errors);
     }
 
     /** The error text, such as {@code refunds.lease must be …}. It omits the value, which may be a secret. */
-    private static String fault(ConstraintViolation<?> violation) {
+    private static String describe(ConstraintViolation<?> violation) {
         StringBuilder key = new StringBuilder("refunds");
         violation.getPropertyPath().forEach(node -> {
             key.append(
@@ -94,25 +94,25 @@ final class SettingsRules {
     }
 
     // A misspelt currency would leave the real one without its limit.
-    private static void checkAmounts(List<String> faults, String key, Map<String, Long> amounts) {
+    private static void checkAmounts(List<String> errors, String key, Map<String, Long> amounts) {
         amounts.forEach((currency, minor) -> require(
-                faults,
+                errors,
                 Money.isCurrency(currency.toUpperCase(Locale.ROOT)) && minor >= 0 && minor <= Money.MAX_MINOR,
                 key + currency + " must be an ISO 4217 code and 0 to " + Money.MAX_MINOR + " minor units"));
     }
 
     /** Adds an error if parsing the setting throws. */
-    static void read(List<String> faults, String key, Runnable reading) {
+    static void checkParses(List<String> errors, String key, Runnable reading) {
         try {
             reading.run();
         } catch (IllegalArgumentException wrong) {
-            faults.add(key + " " + wrong.getMessage());
+            errors.add(key + " " + wrong.getMessage());
         }
     }
 
-    static void require(List<String> faults, boolean isValid, String fault) {
+    static void require(List<String> errors, boolean isValid, String error) {
         if (!isValid) {
-            faults.add(fault);
+            errors.add(error);
         }
     }
 }

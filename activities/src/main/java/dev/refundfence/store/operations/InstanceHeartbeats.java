@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.HEARTBEATS;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.operations.DatabaseWatch.Settings;
-import dev.refundfence.store.operations.Identity.Loss;
+import dev.refundfence.store.operations.DatabaseIdentityRow.Loss;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param now the database's time
  * @param flushes whether the server flushes each commit to its disk
  */
-record RollCall(
+record InstanceHeartbeats(
         Settings settings,
         long serverStart,
         Instant firstReached,
@@ -43,7 +43,7 @@ record RollCall(
         boolean flushes) {
 
     /** Reads the heartbeats. {@code last} is the result of this process's previous check, and null at its first. */
-    static RollCall take(DSLContext sql, String self, Settings settings, @Nullable RollCall last) {
+    static InstanceHeartbeats read(DSLContext sql, String self, Settings settings, @Nullable InstanceHeartbeats last) {
         Record server = sql.fetchSingle("SELECT " + Witnesses.SERVER_START + ", @@innodb_flush_log_at_trx_commit = 1");
         long serverStart = server.get(0, Long.class);
         var newest = sql.select(DSL.max(HEARTBEATS.AT), DSL.max(HEARTBEATS.CHECKED_AT))
@@ -51,7 +51,7 @@ record RollCall(
                 .where(HEARTBEATS.AT.gt(Instant.EPOCH))
                 .fetchSingle();
         Instant now = DatabaseClock.read(sql);
-        return new RollCall(
+        return new InstanceHeartbeats(
                 settings,
                 serverStart,
                 last != null && last.serverStart == serverStart ? last.firstReached : now,
@@ -66,11 +66,11 @@ record RollCall(
     }
 
     /** Whether all instances have checked this server since it started, or have had a whole lease to do so. */
-    boolean isOver() {
-        return missing().isEmpty() || !firstReached.isAfter(aLeaseAgo());
+    boolean allHaveChecked() {
+        return notCheckedSinceRestart().isEmpty() || !firstReached.isAfter(aLeaseAgo());
     }
 
-    private Map<String, Instant> missing() {
+    private Map<String, Instant> notCheckedSinceRestart() {
         return silentSinceBefore(Instant.ofEpochSecond(serverStart));
     }
 
@@ -93,11 +93,11 @@ record RollCall(
      * noticed it is gone: an instance that has not come back, or Temporal's record. Null if there is none.
      */
     @Nullable
-    Loss unseenLoss(boolean temporalHasNoRecord) {
-        if (isOver() && !missing().isEmpty() && (settings.diskMayLag() || !flushes)) {
+    Loss possibleLossAtRestart(boolean temporalHasNoRecord) {
+        if (allHaveChecked() && !notCheckedSinceRestart().isEmpty() && (settings.diskMayLag() || !flushes)) {
             return new Loss(
                     "a restart of this server can lose commits, and an instance has not come back to look for its own",
-                    missing().keySet());
+                    notCheckedSinceRestart().keySet());
         }
         return temporalHasNoRecord
                         && hasRestartedSince(lastChecked)
@@ -114,7 +114,7 @@ record RollCall(
      *     process may have been cut off while others went on.
      */
     @Nullable
-    Instant silentSince(boolean hasBeaten, boolean temporalHasNoRecord) {
+    Instant heartbeatGapStart(boolean hasBeaten, boolean temporalHasNoRecord) {
         if (lastBeat == null || settings.maxHeartbeatGap().isZero()) {
             return null;
         }
@@ -137,10 +137,10 @@ record RollCall(
      * Marks the instances that have been silent for a lease as gone. A frozen instance may hold its row's lock, so
      * locked rows are left for a later check.
      */
-    void close(DSLContext sql) {
+    void markSilentInstancesGone(DSLContext sql) {
         Map<String, Instant> silent = silentSinceBefore(aLeaseAgo());
-        if (!isOver()) {
-            silent.keySet().removeAll(missing().keySet());
+        if (!allHaveChecked()) {
+            silent.keySet().removeAll(notCheckedSinceRestart().keySet());
         }
         silent.forEach((instance, at) -> {
             Condition stillSilent = HEARTBEATS.INSTANCE.eq(instance).and(HEARTBEATS.AT.eq(at));
