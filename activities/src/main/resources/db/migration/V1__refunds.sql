@@ -506,7 +506,6 @@ CREATE TABLE provider_observations (
     attempt             BIGINT       NULL,
     provider_key        VARCHAR(64)  NULL,
     provider_refund_id  VARCHAR(255) NULL,
-    provider_payment_id VARCHAR(255) NULL,
     outcome             VARCHAR(32)  NOT NULL,
     detail              VARCHAR(500) NULL,
     -- The provider's own sentence about a refusal, a failure or an error. For operators only: it may quote personal data.

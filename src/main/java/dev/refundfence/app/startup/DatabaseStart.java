@@ -34,7 +34,7 @@ public final class DatabaseStart {
     private DatabaseStart() {}
 
     static HikariDataSource open(Db db) {
-        DatabaseLogin login = login(db.url(), db.user(), db.password());
+        DatabaseLogin login = login(db);
         HikariDataSource pool = null;
         try {
             pool = Databases.pool(login, "refunds", CONNECTIONS);
@@ -50,13 +50,15 @@ public final class DatabaseStart {
             checks.run().forEach(LOG::warn);
             return pool;
         } catch (RuntimeException e) {
-            close(pool);
+            if (pool != null) {
+                pool.close();
+            }
             throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
         }
     }
 
     static RequestPools openForRequests(Db db, Transactions transactions) {
-        DatabaseLogin login = login(db.url(), db.user(), db.password());
+        DatabaseLogin login = login(db);
         try {
             return new RequestPools(transactions, login, db.requestTimeout());
         } catch (RuntimeException e) {
@@ -116,17 +118,11 @@ public final class DatabaseStart {
         }
     }
 
-    private static DatabaseLogin login(@Nullable String url, @Nullable String user, String password) {
+    private static DatabaseLogin login(Db db) {
         return new DatabaseLogin(
-                Objects.requireNonNull(url, "checked by RefundsProperties.faults"),
-                Objects.requireNonNull(user, "checked by RefundsProperties.faults"),
-                password);
-    }
-
-    private static void close(@Nullable HikariDataSource pool) {
-        if (pool != null) {
-            pool.close();
-        }
+                Objects.requireNonNull(db.url(), "checked by RefundsProperties.faults"),
+                Objects.requireNonNull(db.user(), "checked by RefundsProperties.faults"),
+                db.password());
     }
 
     /** Turns a database failure at start-up into a message with the cause and the fix. */

@@ -20,6 +20,10 @@ final class HealthIndicators {
 
     private HealthIndicators() {}
 
+    private static Health.Builder down(String whatIsMissing) {
+        return Health.down().withDetail("missing", whatIsMissing);
+    }
+
     /** Up while the database is reachable and is no read-only server. */
     @Component("database")
     static class DatabaseHealth implements HealthIndicator {
@@ -39,17 +43,15 @@ final class HealthIndicators {
                     // After a switchover only a new connection reaches the new primary.
                     pool.getHikariPoolMXBean().softEvictConnections();
                     if (isReadOnly()) {
-                        return Health.down()
-                                .withDetail(
-                                        "missing", "the database is read-only: REFUNDS_DB_URL must lead to the primary")
-                                .build();
+                        return down("the database is read-only: REFUNDS_DB_URL must lead to the primary").build();
                     }
                 }
                 return Health.up().build();
             } catch (SQLException e) {
                 // No cause means that the pool is exhausted. Reporting "down" would overload the other instances too.
                 boolean isBusy = e instanceof SQLTransientConnectionException && e.getCause() == null;
-                return isBusy ? Health.up().withDetail("busy", true).build() : missing(e.toString());
+                return (isBusy ? Health.up().withDetail("busy", true) : down("the database does not answer: " + e))
+                        .build();
             }
         }
 
@@ -61,12 +63,6 @@ final class HealthIndicators {
                     return row.next() && row.getBoolean(1);
                 }
             }
-        }
-
-        private static Health missing(String why) {
-            return Health.down()
-                    .withDetail("missing", "the database does not answer: " + why)
-                    .build();
         }
     }
 
@@ -84,24 +80,19 @@ final class HealthIndicators {
 
         @Override
         public Health health() {
+            return status().withDetail("address", check.address()).build();
+        }
+
+        private Health.Builder status() {
             try {
                 check.describeNamespace();
-                Health.Builder health = watch.holdsLease()
-                        ? Health.up()
-                        : Health.down()
-                                .withDetail(
-                                        "missing",
-                                        "the database could not be checked against Temporal lately, so this instance"
-                                                + " neither sends nor cancels: see its log");
-                return health.withDetail("address", check.address()).build();
             } catch (StatusRuntimeException e) {
-                return Health.down()
-                        .withDetail("address", check.address())
-                        .withDetail(
-                                "missing",
-                                "Temporal does not answer: " + e.getStatus().getCode())
-                        .build();
+                return down("Temporal does not answer: " + e.getStatus().getCode());
             }
+            return watch.holdsLease()
+                    ? Health.up()
+                    : down("the database could not be checked against Temporal lately, so this instance"
+                            + " neither sends nor cancels: see its log");
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.app.startup;
 
+import org.springframework.context.annotation.Import;
 import dev.refundfence.activity.OrderSteps;
 import dev.refundfence.activity.OrderVerifier;
 import dev.refundfence.activity.OutflowCalls;
@@ -7,8 +8,6 @@ import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
-import dev.refundfence.activity.RefundRequests;
-import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -16,17 +15,12 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.inbox.OutflowLookUps;
-import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.job.Admissions;
-import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
-import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.DatabaseWatch;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.workflow.contract.OrderSigner;
-import dev.refundfence.workflow.contract.RefundActivities;
-import io.temporal.client.WorkflowClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +29,14 @@ import org.springframework.context.annotation.Configuration;
 
 /** Creates the gateways, the activities and the dispatcher. */
 @Configuration(proxyBeanMethods = false)
+@Import({
+    PermitBalances.class,
+    OrderSteps.class,
+    RefundActivitiesImpl.class,
+    PaymentActivityImpl.class,
+    Dispatcher.class
+})
 public class ProcessingConfiguration {
-
-    @Bean
-    PermitBalances permitBalances() {
-        return new PermitBalances();
-    }
 
     @Bean
     public Providers providers(RefundsProperties properties, PermitBalances balances, ProviderCallObserver observer) {
@@ -84,27 +80,6 @@ public class ProcessingConfiguration {
     }
 
     @Bean
-    OrderSteps orderSteps(RefundRequests requests, Cancellations cancellations, OrderVerifier verifier) {
-        return new OrderSteps(verifier, requests, cancellations);
-    }
-
-    @Bean
-    RefundActivities refundActivities(
-            OrderSteps orders,
-            Claims claims,
-            Admissions admissions,
-            PermitBalances balances,
-            ProviderCall providerCall,
-            FencedWrites writes) {
-        return new RefundActivitiesImpl(orders, claims, admissions, balances, providerCall, writes);
-    }
-
-    @Bean
-    PaymentActivityImpl paymentActivity(Registrations registrations, OrderVerifier verifier) {
-        return new PaymentActivityImpl(verifier, registrations);
-    }
-
-    @Bean
     OutflowCalls outflowCalls(
             Transactions transactions,
             EvidenceInbox inbox,
@@ -112,11 +87,5 @@ public class ProcessingConfiguration {
             ProviderControls controls,
             RefundsProperties properties) {
         return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers, controls);
-    }
-
-    @Bean
-    Dispatcher dispatcher(
-            Admissions admissions, PermitBalances balances, OutflowCalls outflows, WorkflowClient client) {
-        return new Dispatcher(admissions, balances, outflows, client);
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.store.database;
 
+import static java.util.Map.entry;
+
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
@@ -31,53 +33,36 @@ public final class Databases {
     private static final Duration KEEPALIVE = Duration.ofSeconds(30);
 
     /** These override the JDBC URL: the meaning of a write or the length of a lease depends on them. */
-    private static final Map<String, String> FORCED_SETTINGS = Map.of(
+    private static final Map<String, String> FORCED_SETTINGS = Map.ofEntries(
             // Sessions in UTC, so that no time zone shifts a time.
-            "connectionTimeZone",
-            "UTC",
-            "forceConnectionTimeZoneToSession",
-            "true",
-            "preserveInstants",
-            "true",
+            entry("connectionTimeZone", "UTC"),
+            entry("forceConnectionTimeZoneToSession", "true"),
+            entry("preserveInstants", "true"),
             // The types that PlainSql reads.
-            "treatMysqlDatetimeAsTimestamp",
-            "false",
-            "tinyInt1isBit",
-            "true",
+            entry("treatMysqlDatetimeAsTimestamp", "false"),
+            entry("tinyInt1isBit", "true"),
             // Count matched rows, so that a repeated write that changes nothing still shows that its fence held.
-            "useAffectedRows",
-            "false",
+            entry("useAffectedRows", "false"),
             // Rewritten batches lose the counts of single statements.
-            "rewriteBatchedStatements",
-            "false",
+            entry("rewriteBatchedStatements", "false"),
             // Otherwise the driver queries the read-only flag before every write.
-            "readOnlyPropagatesToServer",
-            "false",
+            entry("readOnlyPropagatesToServer", "false"),
             // A statement that was sent again by the driver could be applied twice.
-            "autoReconnect",
-            "false",
-            "allowMultiQueries",
-            "false");
+            entry("autoReconnect", "false"),
+            entry("allowMultiQueries", "false"));
 
     /** Defaults that the JDBC URL may override. */
-    private static final Map<String, String> DEFAULT_SETTINGS = Map.of(
+    private static final Map<String, String> DEFAULT_SETTINGS = Map.ofEntries(
             // Milliseconds; infinite by default. The socket time-out must exceed the lock-wait time-out.
-            "connectTimeout",
-            "3000",
-            "socketTimeout",
-            "15000",
+            entry("connectTimeout", "3000"),
+            entry("socketTimeout", "15000"),
             // Parsing each statement once a connection saves a third of the store's processor time.
-            "useServerPrepStmts",
-            "true",
-            "cachePrepStmts",
-            "true",
-            "prepStmtCacheSize",
-            "64",
-            "prepStmtCacheSqlLimit",
-            "4096",
+            entry("useServerPrepStmts", "true"),
+            entry("cachePrepStmts", "true"),
+            entry("prepStmtCacheSize", "64"),
+            entry("prepStmtCacheSqlLimit", "4096"),
             // Otherwise the driver builds an unused span for every statement.
-            "openTelemetry",
-            "DISABLED");
+            entry("openTelemetry", "DISABLED"));
 
     private static final Duration BORROW_WITHIN = Duration.ofSeconds(5);
 

@@ -22,7 +22,7 @@ public enum PausePoint {
     /** The provider's reply is read and not yet stored. */
     REPLY_HEARD;
 
-    private static volatile Consumer<PausePoint> armed = PausePoint::pass;
+    private static volatile Consumer<PausePoint> armed = point -> {};
 
     /** Runs the test's hook, if one is armed. */
     public void reach() {
@@ -36,10 +36,6 @@ public enum PausePoint {
 
     /** For tests: all points do nothing again. */
     static void disarm() {
-        armed = PausePoint::pass;
-    }
-
-    private static void pass(PausePoint point) {
-        // Not armed.
+        armed = point -> {};
     }
 }

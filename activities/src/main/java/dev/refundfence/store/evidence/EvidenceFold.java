@@ -115,12 +115,8 @@ public final class EvidenceFold {
         }
         // A pending status without an id refers to our key. If a refund with our key has failed, it meant that one.
         boolean meansTheFailedOne = open.isEmpty() && !failed.isEmpty();
-        return meansTheFailedOne ? Optional.empty() : pendingNamed(open);
-    }
-
-    private Optional<ProviderOutcome> pendingNamed(SortedSet<String> open) {
         return proofs.stream()
-                .filter(Pending.class::isInstance)
+                .filter(proof -> proof instanceof Pending && !meansTheFailedOne)
                 .filter(pending -> open.isEmpty() || isNamedIn(open, pending))
                 // Prefer this call's reason, which is the newest.
                 .min(preferringCurrent());
@@ -137,11 +133,9 @@ public final class EvidenceFold {
                 .filter(refusal ->
                         !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)
                 .orElse(current);
-        return hints.stream().anyMatch(EvidenceFold::suggestsMoneyMoves) ? doubted(outcome) : outcome;
-    }
-
-    private static Unknown doubted(ProviderOutcome outcome) {
-        return outcome instanceof Unknown unknown ? unknown : new Unknown("unconfirmed_hint_against_" + outcome.word());
+        return !(outcome instanceof Unknown) && hints.stream().anyMatch(EvidenceFold::suggestsMoneyMoves)
+                ? new Unknown("unconfirmed_hint_against_" + outcome.word())
+                : outcome;
     }
 
     private static boolean suggestsMoneyMoves(ProviderOutcome hint) {

@@ -79,16 +79,14 @@ final class ListedRefunds {
                     ReportedRefund told = event.refund();
                     // Some providers list the requests that they refused. One of ours may fail before its success
                     // arrives.
-                    return told == null
-                            || told.status() != ReportedRefund.Status.FAILED
-                            || sends.contains(event.about().providerKey())
-                            || proven.containsKey(told.providerRefundId());
+                    if (told == null) {
+                        return true;
+                    }
+                    boolean isUnknownFailure = told.status() == ReportedRefund.Status.FAILED
+                            && !sends.contains(event.about().providerKey())
+                            && !proven.containsKey(told.providerRefundId());
+                    return !isUnknownFailure && !told.status().word().equals(proven.get(told.providerRefundId()));
                 })
-                .filter(event -> event.refund() == null
-                        || !event.refund()
-                                .status()
-                                .word()
-                                .equals(proven.get(event.refund().providerRefundId())))
                 .toList();
     }
 

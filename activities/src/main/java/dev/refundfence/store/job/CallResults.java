@@ -57,12 +57,12 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     private Stored store(@Nullable LockedRefund refund, CallResult heard) {
-        CallResult result = refund == null ? heard : underOneId(refund, heard);
-        ProviderOutcome outcome = result.outcome();
         if (refund == null) {
-            LOG.error("the database has lost refund {}, whose call ended as {}", result.key(), outcome);
+            LOG.error("the database has lost refund {}, whose call ended as {}", heard.key(), heard.outcome());
             return Stored.NO_REFUND;
         }
+        CallResult result = underOneId(refund, heard);
+        ProviderOutcome outcome = result.outcome();
         ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
         // By claim id, because after lost commits another claim may have the same attempt number.
         int recorded = PlainSql.execute(
@@ -182,10 +182,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.Observed(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-        }
-        // The holder's own reply need not be marked unread: the next write evaluates all evidence, and no send can come
-        // before it.
-        if (late) {
+            // The holder's own reply need not be marked unread: the next write evaluates all evidence, and no send can
+            // come before it.
             EvidenceRule.arrived(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();

@@ -113,10 +113,7 @@ public final class FencedWrites {
     public Verdict preview(Fence fence) {
         return transactions.read(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, fence);
-            if (refund == null) {
-                return Verdict.RESCHEDULE;
-            }
-            return decide(refund, contract(refund)).verdict();
+            return refund == null ? Verdict.RESCHEDULE : decide(refund, contract(refund)).verdict();
         });
     }
 

@@ -53,14 +53,11 @@ public final class Jobs {
     public static Map<String, RefundJobsRecord> findAll(DSLContext sql, String scope, List<String> keys) {
         Map<String, RefundJobsRecord> found = new HashMap<>();
         if (!keys.isEmpty()) {
-            PlainSql.list(
-                            sql,
-                            "SELECT " + PlainSql.columns(REFUND_JOBS)
-                                    + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_scope_operation_key)"
-                                    + " WHERE scope = ? AND operation_key IN (" + PlainSql.parameters(keys.size())
-                                    + ")",
-                            row -> PlainSql.fill(new RefundJobsRecord(), row, 0),
-                            Stream.concat(Stream.of(scope), keys.stream()).toArray())
+            String text = "SELECT " + PlainSql.columns(REFUND_JOBS)
+                    + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_scope_operation_key)"
+                    + " WHERE scope = ? AND operation_key IN (" + PlainSql.parameters(keys.size()) + ")";
+            Object[] values = Stream.concat(Stream.of(scope), keys.stream()).toArray();
+            PlainSql.list(sql, text, row -> PlainSql.fill(new RefundJobsRecord(), row, 0), values)
                     .forEach(row -> found.put(row.getOperationKey(), row));
         }
         return found;

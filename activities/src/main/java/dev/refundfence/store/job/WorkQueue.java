@@ -1,5 +1,6 @@
 package dev.refundfence.store.job;
 
+import org.jooq.Records;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
@@ -56,7 +57,7 @@ public record WorkQueue(
                 .coerce(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.PROVIDER_ACCOUNT,
-                        REFUND_JOBS.LANE,
+                        REFUND_JOBS.LANE.convertFrom(word -> Worded.parse(Lane.class, word)),
                         REFUND_JOBS.SCOPE,
                         REFUND_JOBS.QUEUE_BATCH_ID,
                         REFUND_JOBS.DUE_AT,
@@ -64,14 +65,7 @@ public record WorkQueue(
                 .fetch()
                 .stream()
                 .filter(row -> row.value6() != null)
-                .map(row -> new WorkQueue(
-                        row.value1(),
-                        row.value2(),
-                        Worded.parse(Lane.class, row.value3()),
-                        row.value4(),
-                        row.value5(),
-                        row.value6(),
-                        row.value7()))
+                .map(Records.mapping(WorkQueue::new))
                 .toList();
     }
 

@@ -14,10 +14,4 @@ public final class CommitUnknownException extends RuntimeException {
     public CommitUnknownException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
-
-    CommitUnknownException(Throwable cause) {
-        super(
-                "a COMMIT was not acknowledged, so it may or may not have been committed: retry with the same key",
-                cause);
-    }
 }

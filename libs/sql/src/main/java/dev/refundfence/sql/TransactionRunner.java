@@ -168,7 +168,9 @@ public abstract class TransactionRunner {
         try {
             connection.commit();
         } catch (SQLException e) {
-            throw new CommitUnknownException(e);
+            throw new CommitUnknownException(
+                    "a COMMIT was not acknowledged, so it may or may not have been committed: retry with the same key",
+                    e);
         }
     }
 
