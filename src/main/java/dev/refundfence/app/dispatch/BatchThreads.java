@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class BatchThreads implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(BatchThreads.class);
-    private static final Duration WHEN_IDLE = Duration.ofMillis(500);
+    private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
     private static final Duration LEASE = Duration.ofSeconds(5);
 
     private final BatchRunner runner;
@@ -57,9 +57,9 @@ final class BatchThreads implements SmartLifecycle {
 
     private void repeat(BooleanSupplier step) {
         try {
-            Duration pause = WHEN_IDLE;
+            Duration pause = IDLE_PAUSE;
             while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-                pause = tryStep(step) ? Duration.ZERO : WHEN_IDLE;
+                pause = tryStep(step) ? Duration.ZERO : IDLE_PAUSE;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -34,8 +34,8 @@ public final class Dispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
-    private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(100);
-    private static final Duration AFTER_A_FAILED_ROUND = Duration.ofSeconds(1);
+    private static final Duration ROUND_INTERVAL = Duration.ofMillis(100);
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
     private final Admissions admissions;
     private final PermitBalances balances;
@@ -73,7 +73,7 @@ public final class Dispatcher {
         try {
             Duration pause = Duration.ZERO;
             while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-                pause = tryRound() ? BETWEEN_ROUNDS : AFTER_A_FAILED_ROUND;
+                pause = tryRound() ? ROUND_INTERVAL : PAUSE_AFTER_FAILURE;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -84,7 +84,7 @@ public final class Dispatcher {
 
     private boolean tryRound() {
         try {
-            admissions.admitDueWork().forEach(work -> inBackground(() -> handOver(work)));
+            admissions.admitDueWork().forEach(work -> inBackground(() -> dispatch(work)));
             return true;
         } catch (RuntimeException e) {
             LOG.warn("the dispatcher's round failed, the next one will retry", e);
@@ -111,7 +111,7 @@ public final class Dispatcher {
         }
     }
 
-    private void handOver(Admissions.Work work) {
+    private void dispatch(Admissions.Work work) {
         switch (work) {
             case Admissions.Refund refund -> startOrWake(refund);
             case Admissions.LookUp lookUp -> lookUp(lookUp);
@@ -158,11 +158,11 @@ public final class Dispatcher {
 
     private void lookUp(Admissions.LookUp lookUp) {
         // An exception, such as a database failure, counts as a refusal, which pauses the provider's other look-ups.
-        Duration rest = OutflowCalls.REST_AFTER_REFUSAL;
+        Duration pause = OutflowCalls.REST_AFTER_REFUSAL;
         String provider = lookUp.permits().provider();
         Long outflowId = lookUp.outflowId();
         try {
-            rest = balances.spend(
+            pause = balances.spend(
                     lookUp.permits(),
                     () -> outflowId == null
                             ? outflows.readPayment(
@@ -171,7 +171,7 @@ public final class Dispatcher {
                                     Objects.requireNonNull(lookUp.paymentId()))
                             : outflows.lookUp(provider, outflowId));
         } finally {
-            admissions.lookedUp(lookUp, rest);
+            admissions.lookedUp(lookUp, pause);
         }
     }
 }

@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 final class Sweep {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
-    private static final int PAGE = 100;
+    private static final int PAGE_SIZE = 100;
     private static final RefundFilter IN_REVIEW = new RefundFilter(
             null, Set.of(RefundState.MANUAL_REVIEW), null, null, null, false, null, null, RefundFilter.Ids.ANY);
 
@@ -55,15 +55,15 @@ final class Sweep {
 
     /** Lifts holds after a failover, releases refunds after a top-up, matches orphans, and erases expired text. */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
-    void pass() {
+    void sweep() {
         try {
 
-            while (holds.liftLeftOver(PAGE).size() >= PAGE
-                    || lowBalances.releaseToppedUp(PAGE).size() >= PAGE) {
+            while (holds.liftLeftOver(PAGE_SIZE).size() >= PAGE_SIZE
+                    || lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
             }
 
-            int matched = orphans.matchNext(PAGE);
+            int matched = orphans.matchNext(PAGE_SIZE);
             if (matched > 0) {
                 LOG.info("matched {} pieces of evidence that came before their refund was known", matched);
             }
@@ -80,7 +80,7 @@ final class Sweep {
             initialDelayString = "${refunds.admission-timeout:15s}")
     void restoreRunsOfReviews() {
         try {
-            RefundSearch.Page page = refunds.page(IN_REVIEW, lastReview, PAGE);
+            RefundSearch.Page page = refunds.page(IN_REVIEW, lastReview, PAGE_SIZE);
             lastReview = page.next();
             for (RefundQueries.Ordered found : page.items()) {
                 RefundDetails.Refund refund = found.refund();

@@ -135,10 +135,10 @@ public final class DatabaseStart {
                 "Check the schema's name in REFUNDS_DB_URL, and let an administrator run: GRANT ALL ON <schema>.* TO"
                         + " <migration user> WITH GRANT OPTION.");
 
-        private static final String TLS =
+        private static final String TLS_ADVICE =
                 "Set sslMode in REFUNDS_DB_URL to what the server offers, such as ?sslMode=REQUIRED;"
                         + " to verify its certificate, Java must trust the issuer.";
-        private static final String LOCKED =
+        private static final String LOCK_ADVICE =
                 "Try again when the backup or other lock is over (SHOW PROCESSLIST); if there is none, check that"
                         + " REFUNDS_DB_URL names MySQL's port.";
 
@@ -171,7 +171,7 @@ public final class DatabaseStart {
             if (cause instanceof SSLException
                     || message.contains("Public Key Retrieval")
                     || message.contains("SSL Connection required")) {
-                return TLS;
+                return TLS_ADVICE;
             }
             if (message.contains("non-empty schema")) {
                 return "Name a schema of our own in REFUNDS_DB_URL: this one holds other tables.";
@@ -182,7 +182,7 @@ public final class DatabaseStart {
             }
             return switch (cause) {
                 case UnknownHostException unknown -> "Correct the host name in REFUNDS_DB_URL.";
-                case SocketTimeoutException late when message.startsWith("Read") -> LOCKED;
+                case SocketTimeoutException late when message.startsWith("Read") -> LOCK_ADVICE;
                 case SQLException sql when sql.getErrorCode() != 0 -> fix(sql.getErrorCode());
                 case SQLException sql
                 when "08S01".equals(sql.getSQLState()) ->
@@ -205,12 +205,12 @@ public final class DatabaseStart {
                     "Correct the schema's name in REFUNDS_DB_URL, or create it (docs/how-to/deploy.md, The database).";
                 case 1054, 1146 -> "Run ./refunds migrate of this version.";
                 case 1040, 1203, 1226 -> "Raise max_connections or the user's own limit: each instance takes 43.";
-                case 1205 -> LOCKED;
+                case 1205 -> LOCK_ADVICE;
                 case 1290, 1792, 1836 -> "Name the primary in REFUNDS_DB_URL, or switch read_only off.";
                 case 1665 -> "Set binlog_format=ROW on the server: STATEMENT cannot log READ COMMITTED transactions.";
                 case 1820, 1862 -> "Give the user a new password (ALTER USER), then update " + login + ".";
                 case 3118, 4151 -> "Let an administrator run: ALTER USER <user> ACCOUNT UNLOCK.";
-                case 3159 -> TLS;
+                case 3159 -> TLS_ADVICE;
                 default -> null;
             };
         }

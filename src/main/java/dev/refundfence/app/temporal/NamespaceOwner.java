@@ -79,11 +79,11 @@ final class NamespaceOwner implements AutoCloseable {
     private State check() {
         State state;
         try {
-            state = ours(watch.check());
-        } catch (Owner.UnavailableException away) {
+            state = stateOrRefuse(watch.check());
+        } catch (Owner.UnavailableException unavailable) {
             // The database was checked all the same.
             pauseIfAnOperatorIsNeeded();
-            throw away;
+            throw unavailable;
         }
         pauseIfAnOperatorIsNeeded();
         return state;
@@ -91,7 +91,7 @@ final class NamespaceOwner implements AutoCloseable {
 
     // At a fixed rate, because all tasks with a fixed delay share one thread.
     @Scheduled(fixedRateString = "${refunds.db.check-every:5s}")
-    void stopIfTaken() {
+    void haltIfNamespaceIsTaken() {
         if (!checking.tryAcquire()) {
             return;
         }
@@ -148,7 +148,7 @@ final class NamespaceOwner implements AutoCloseable {
         }
     }
 
-    private State ours(Finding found) {
+    private State stateOrRefuse(Finding found) {
         String advice = switch (found.state()) {
             case INTACT, QUESTIONED, UNADOPTED -> null;
             case OTHER_TABLES ->

@@ -61,7 +61,7 @@ public class TemporalCheck {
         try {
             awaitNamespace(WAIT_AT_START);
         } catch (StatusRuntimeException e) {
-            throw StartRefusedException.serviceMissing(where() + " cannot be used: " + cause(e) + "\n" + fix(e), e);
+            throw StartRefusedException.serviceMissing(namespaceAndAddress() + " cannot be used: " + describe(e) + "\n" + adviceFor(e), e);
         }
         try {
             addMissingSearchAttributes();
@@ -73,34 +73,34 @@ public class TemporalCheck {
         }
     }
 
-    /** Waits for a slow or overloaded server. Throws any other gRPC error at once, and the last one after {@code patience}. */
-    void awaitNamespace(Duration patience) {
+    /** Waits for a slow or overloaded server. Throws any other gRPC error at once, and the last one after {@code maxWait}. */
+    void awaitNamespace(Duration maxWait) {
         long started = System.nanoTime();
         while (true) {
             try {
                 describeNamespace(FIRST_TIMEOUT_SECONDS);
                 return;
             } catch (StatusRuntimeException e) {
-                Duration left = patience.minusNanos(System.nanoTime() - started);
+                Duration left = maxWait.minusNanos(System.nanoTime() - started);
                 // A refused connection, an unknown host and a failed TLS handshake are UNAVAILABLE too, with a cause.
                 if (!TRANSIENT.contains(e.getStatus().getCode()) || e.getCause() != null || left.isNegative()) {
                     throw e;
                 }
-                LOG.warn("waiting up to {} s more for Temporal at {}: {}", left.toSeconds(), address(), cause(e));
+                LOG.warn("waiting up to {} s more for Temporal at {}: {}", left.toSeconds(), address(), describe(e));
                 LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             }
         }
     }
 
-    private String where() {
+    private String namespaceAndAddress() {
         return "Namespace '" + namespace + "' of Temporal at " + address();
     }
 
-    private static String cause(StatusRuntimeException e) {
+    private static String describe(StatusRuntimeException e) {
         return e.getMessage() + (e.getCause() == null ? "" : " (" + e.getCause().getMessage() + ")");
     }
 
-    private String fix(StatusRuntimeException e) {
+    private String adviceFor(StatusRuntimeException e) {
         return switch (e.getStatus().getCode()) {
             case NOT_FOUND ->
                 "Correct TEMPORAL_NAMESPACE, or run: temporal operator namespace create --namespace " + namespace;
@@ -133,7 +133,7 @@ public class TemporalCheck {
 
     /** If Temporal loses its data, it also loses our search attributes and rejects every run that sets one. */
     @Scheduled(fixedRate = 15, initialDelay = 15, timeUnit = TimeUnit.SECONDS)
-    void keepSearchAttributes() {
+    void restoreSearchAttributes() {
         try {
             addMissingSearchAttributes();
         } catch (StatusRuntimeException unavailable) {
@@ -161,20 +161,20 @@ public class TemporalCheck {
             commands = RefundSearchAttributes.ALL.stream()
                     .filter(key -> !isSearchable(key))
                     .map(key -> "\n    temporal operator search-attribute create --namespace " + namespace + " --name "
-                            + key.getName() + " --type " + type(key.getValueType()))
+                            + key.getName() + " --type " + typeName(key.getValueType()))
                     .collect(Collectors.joining());
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
                 // The embedded test server cannot search. The code that starts it adds our attributes.
                 LOG.info("Temporal at {} is embedded, so its search attributes are not checked", address());
             } else {
-                LOG.warn("search attributes cannot be checked ({}); no refund runs without {}", cause(e), wanted());
+                LOG.warn("search attributes cannot be checked ({}); no refund runs without {}", describe(e), requiredAttributes());
             }
             return;
         }
         if (!commands.isEmpty()) {
             throw StartRefusedException.serviceMissing(
-                    where() + " lacks search attributes, and we cannot add them: " + cause(refused)
+                    namespaceAndAddress() + " lacks search attributes, and we cannot add them: " + describe(refused)
                             + "\nLet an administrator add them (on Temporal Cloud in the namespace's settings):"
                             + commands,
                     refused);
@@ -200,14 +200,14 @@ public class TemporalCheck {
         }
     }
 
-    private static String type(IndexedValueType type) {
+    private static String typeName(IndexedValueType type) {
         return StringUtils.capitalize(
                 type.name().replace("INDEXED_VALUE_TYPE_", "").toLowerCase(Locale.ROOT));
     }
 
     /** Returns the missing attributes. Throws {@link StartRefusedException} if one exists with another type. */
     Map<String, IndexedValueType> missing() {
-        Map<String, IndexedValueType> missing = wanted();
+        Map<String, IndexedValueType> missing = requiredAttributes();
         operator.blockingStub()
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .listSearchAttributes(ListSearchAttributesRequest.newBuilder()
@@ -218,8 +218,8 @@ public class TemporalCheck {
                     IndexedValueType needed = missing.remove(name);
                     if (needed != null && needed != found) {
                         throw StartRefusedException.serviceMissing(
-                                where() + " has the search attribute " + name + " as " + type(found)
-                                        + ".\nRemove it and create it as " + type(needed)
+                                namespaceAndAddress() + " has the search attribute " + name + " as " + typeName(found)
+                                        + ".\nRemove it and create it as " + typeName(needed)
                                         + ", or use another namespace.",
                                 null);
                     }
@@ -227,7 +227,7 @@ public class TemporalCheck {
         return missing;
     }
 
-    private static Map<String, IndexedValueType> wanted() {
+    private static Map<String, IndexedValueType> requiredAttributes() {
         Map<String, IndexedValueType> wanted = new LinkedHashMap<>();
         for (SearchAttributeKey<?> key : RefundSearchAttributes.ALL) {
             wanted.put(key.getName(), key.getValueType());

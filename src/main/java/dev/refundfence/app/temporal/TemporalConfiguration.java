@@ -56,7 +56,7 @@ class TemporalConfiguration {
     // With the default of 5, 32 clients at once see seconds of tail latency.
     private static final int WORKFLOW_POLLERS = 24;
     // More concurrent steps would only wait for connections.
-    private static final int DATABASE_STEPS = 64;
+    private static final int MAX_CONCURRENT_DATABASE_STEPS = 64;
     // Waiting runs beyond this number are evicted, and replayed when they wake.
     private static final int CACHED_RUNS = 1_000;
 
@@ -175,11 +175,11 @@ class TemporalConfiguration {
      * The number of workflow task slots. A call occupies one, so each provider adds as many as its calls can fill. An
      * unresponsive provider then cannot starve the others.
      */
-    record Slots(int count) {}
+    record WorkflowTaskSlots(int count) {}
 
     @Bean
-    Slots slots(Providers providers, ProviderControls controls) {
-        return new Slots(DATABASE_STEPS
+    WorkflowTaskSlots slots(Providers providers, ProviderControls controls) {
+        return new WorkflowTaskSlots(MAX_CONCURRENT_DATABASE_STEPS
                 + providers.names().stream()
                         .mapToInt(name -> inFlight(
                                 providers.get(name).contract(),
@@ -188,19 +188,19 @@ class TemporalConfiguration {
     }
 
     @Bean
-    WorkerOptionsCustomizer workerOptions(Slots slots) {
+    WorkerOptionsCustomizer workerOptions(WorkflowTaskSlots slots) {
         return (options, name, queue) -> {
             WorkerOptions given = options.build();
             return options.setMaxConcurrentWorkflowTaskExecutionSize(
-                            or(given.getMaxConcurrentWorkflowTaskExecutionSize(), slots.count()))
+                            orDefault(given.getMaxConcurrentWorkflowTaskExecutionSize(), slots.count()))
                     .setMaxConcurrentLocalActivityExecutionSize(
-                            or(given.getMaxConcurrentLocalActivityExecutionSize(), slots.count()))
+                            orDefault(given.getMaxConcurrentLocalActivityExecutionSize(), slots.count()))
                     .setMaxConcurrentActivityExecutionSize(
-                            or(given.getMaxConcurrentActivityExecutionSize(), DATABASE_STEPS))
+                            orDefault(given.getMaxConcurrentActivityExecutionSize(), MAX_CONCURRENT_DATABASE_STEPS))
                     .setMaxConcurrentWorkflowTaskPollers(
-                            or(given.getMaxConcurrentWorkflowTaskPollers(), WORKFLOW_POLLERS))
+                            orDefault(given.getMaxConcurrentWorkflowTaskPollers(), WORKFLOW_POLLERS))
                     .setMaxConcurrentActivityTaskPollers(
-                            or(given.getMaxConcurrentActivityTaskPollers(), ACTIVITY_POLLERS))
+                            orDefault(given.getMaxConcurrentActivityTaskPollers(), ACTIVITY_POLLERS))
                     // The default of one second fails healthy tasks on a cold or busy machine.
                     .setDefaultDeadlockDetectionTimeout(Duration.ofSeconds(10).toMillis())
                     // Workflow tasks only: a database round trip costs more on a virtual thread.
@@ -210,14 +210,14 @@ class TemporalConfiguration {
 
     // A run stays cached during its call. Evicting it then would block the task that needs its place.
     @Bean
-    TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(Slots slots) {
+    TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(WorkflowTaskSlots slots) {
         return options ->
-                options.setWorkflowCacheSize(or(options.build().getWorkflowCacheSize(), slots.count() + CACHED_RUNS));
+                options.setWorkflowCacheSize(orDefault(options.build().getWorkflowCacheSize(), slots.count() + CACHED_RUNS));
     }
 
     /** {@code given} is from {@code spring.temporal.*}, and zero if it is not set there. */
-    private static int or(int given, int ours) {
-        return given > 0 ? given : ours;
+    private static int orDefault(int given, int defaultValue) {
+        return given > 0 ? given : defaultValue;
     }
 
     /** The number of calls in flight if every call times out, plus one second's burst. */

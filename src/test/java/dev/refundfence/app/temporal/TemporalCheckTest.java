@@ -122,7 +122,7 @@ class TemporalCheckTest {
         String namespace = newNamespace(stubs);
         TemporalCheck check = new TemporalCheck(stubs, namespace);
         assertThat(check.missing()).isNotEmpty();
-        check.keepSearchAttributes();
+        check.restoreSearchAttributes();
         assertThat(check.missing()).isEmpty();
         stubs.shutdownNow();
     }

@@ -27,7 +27,7 @@ public final class DatabaseChecks {
                 TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,
                 @@innodb_lock_wait_timeout AS lock_wait""";
 
-    private static final int LONGEST_LOCK_WAIT = 3;
+    private static final int MAX_LOCK_WAIT_SECONDS = 3;
 
     private static final int COMMAND_DENIED = 1142;
     private static final int NO_SUCH_TABLE = 1146;
@@ -51,19 +51,19 @@ public final class DatabaseChecks {
      * @throws IllegalStateException if the database breaks rules that the fence depends on; lists all of them, each with its fix
      */
     public List<String> run() {
-        List<String> faults = sessionFaults(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS)));
-        String schema = schemaFault();
+        List<String> errors = sessionFaults(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS)));
+        String schema = schemaError();
         if (schema != null) {
-            faults.add(schema);
+            errors.add(schema);
         } else if (!transactions.read(EngineProbe::countsMatchedRows)) {
-            faults.add("changed rows are counted instead of matched ones, so that a repeated write looks fenced out:"
+            errors.add("changed rows are counted instead of matched ones, so that a repeated write looks fenced out:"
                     + " set useAffectedRows=false, also in any proxy between us and the server");
         }
-        if (faults.isEmpty()) {
-            faults.addAll(new EngineProbe(transactions).faults());
+        if (errors.isEmpty()) {
+            errors.addAll(new EngineProbe(transactions).faults());
         }
-        if (!faults.isEmpty()) {
-            throw new IllegalStateException("it needs these changes:\n  - " + String.join("\n  - ", faults));
+        if (!errors.isEmpty()) {
+            throw new IllegalStateException("it needs these changes:\n  - " + String.join("\n  - ", errors));
         }
         return transactions.read(DatabaseChecks::durabilityWarnings);
     }
@@ -93,7 +93,7 @@ public final class DatabaseChecks {
         });
     }
 
-    private @Nullable String schemaFault() {
+    private @Nullable String schemaError() {
         try {
             ValidateResult found = Schema.known(login).validateWithResult();
             return found.validationSuccessful
@@ -127,24 +127,24 @@ public final class DatabaseChecks {
 
     /** The wrong settings in a row of {@link #SESSION_SETTINGS}, each with its fix. */
     static List<String> sessionFaults(Record session) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (session.get("read_only", Boolean.class)) {
-            faults.add("the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");
+            errors.add("the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");
         }
         String isolation = session.get("isolation_level", String.class);
         if (!isolation.equals("READ-COMMITTED")) {
-            faults.add("the isolation level is " + isolation + ", not READ-COMMITTED: a proxy or an init statement"
+            errors.add("the isolation level is " + isolation + ", not READ-COMMITTED: a proxy or an init statement"
                     + " changes it; take that out");
         }
         if (session.get("zone_offset", Long.class) != 0) {
-            faults.add("the session's time zone is " + session.get("zone") + ", not UTC: set connectionTimeZone=UTC and"
+            errors.add("the session's time zone is " + session.get("zone") + ", not UTC: set connectionTimeZone=UTC and"
                     + " forceConnectionTimeZoneToSession=true, also in any proxy");
         }
         long lockWait = session.get("lock_wait", Long.class);
-        if (lockWait < 1 || lockWait > LONGEST_LOCK_WAIT) {
-            faults.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to " + LONGEST_LOCK_WAIT
+        if (lockWait < 1 || lockWait > MAX_LOCK_WAIT_SECONDS) {
+            errors.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to " + MAX_LOCK_WAIT_SECONDS
                     + ": a proxy drops our SET SESSION; let it through");
         }
-        return faults;
+        return errors;
     }
 }

@@ -64,29 +64,29 @@ public final class Databases {
             // Otherwise the driver builds an unused span for every statement.
             entry("openTelemetry", "DISABLED"));
 
-    private static final Duration BORROW_WITHIN = Duration.ofSeconds(5);
+    private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
 
     /** Evicts connections to a read-only server. After a switchover, only a new connection reaches the new primary. */
     private static final class EvictReadOnly implements SQLExceptionOverride {
 
         // Server options, a read-only transaction, and read-only mode.
-        private static final Set<Integer> TAKES_NO_WRITES = Set.of(1290, 1792, 1836);
+        private static final Set<Integer> READ_ONLY_ERRORS = Set.of(1290, 1792, 1836);
 
-        private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(1);
+        private static final Duration MIN_EVICTION_INTERVAL = Duration.ofSeconds(1);
 
         private volatile @Nullable HikariDataSource pool;
-        private volatile long sweptAt = System.nanoTime();
+        private volatile long evictedAtNanos = System.nanoTime();
 
         // Qualified, because Hikari has its own type named Override.
         @java.lang.Override
         public Override adjudicate(SQLException e) {
-            if (!TAKES_NO_WRITES.contains(e.getErrorCode())) {
+            if (!READ_ONLY_ERRORS.contains(e.getErrorCode())) {
                 return Override.CONTINUE_EVICT;
             }
             // All of them: otherwise each would cost a step one more retry, with a wait that doubles.
             HikariDataSource all = pool;
-            if (all != null && System.nanoTime() - sweptAt > BETWEEN_SWEEPS.toNanos()) {
-                sweptAt = System.nanoTime();
+            if (all != null && System.nanoTime() - evictedAtNanos > MIN_EVICTION_INTERVAL.toNanos()) {
+                evictedAtNanos = System.nanoTime();
                 all.getHikariPoolMXBean().softEvictConnections();
             }
             return Override.MUST_EVICT;
@@ -138,7 +138,7 @@ public final class Databases {
     private static HikariConfig forRequests(HikariConfig config, Duration timeout) {
         long lockWait = timeout.toSeconds() / 2;
         // lock_wait_timeout covers a backup's global read lock and table locks; its default is a year.
-        config.setConnectionInitSql(session(lockWait) + ", lock_wait_timeout = " + lockWait);
+        config.setConnectionInitSql(sessionInitSql(lockWait) + ", lock_wait_timeout = " + lockWait);
         config.setConnectionTimeout(timeout.toMillis() * 3 / 8);
         config.setValidationTimeout(config.getConnectionTimeout());
         return config;
@@ -152,7 +152,7 @@ public final class Databases {
         return pool;
     }
 
-    private static String session(long lockWait) {
+    private static String sessionInitSql(long lockWait) {
         return "SET SESSION innodb_lock_wait_timeout = " + lockWait + ", wait_timeout = " + SILENCE_SECONDS;
     }
 
@@ -170,10 +170,10 @@ public final class Databases {
         });
         config.setAutoCommit(false);
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
-        config.setConnectionInitSql(session(LOCK_WAIT_SECONDS));
+        config.setConnectionInitSql(sessionInitSql(LOCK_WAIT_SECONDS));
         config.setKeepaliveTime(KEEPALIVE.toMillis());
         config.setMaximumPoolSize(size);
-        config.setConnectionTimeout(BORROW_WITHIN.toMillis());
+        config.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
         return config;
     }
 }

@@ -21,18 +21,18 @@ record EngineProbe(Transactions transactions) {
     /** What does not work; empty if everything does. Needs two connections. */
     List<String> faults() {
         String probe = transactions.write(EngineProbe::insertProbe);
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         for (String lock : List.of("FOR UPDATE", "FOR UPDATE SKIP LOCKED", "LOCK IN SHARE MODE")) {
-            if (!keepsOthersOut(probe, lock)) {
-                faults.add("SELECT ... " + lock
+            if (!locksRow(probe, lock)) {
+                errors.add("SELECT ... " + lock
                         + " does not lock its row, so two workers could hold one refund or one event:"
                         + " use MySQL or MariaDB, with InnoDB");
             }
         }
         if (!transactions.read(EngineProbe::enforcesChecks)) {
-            faults.add("CHECK constraints are not enforced: use MySQL or MariaDB, with check_constraint_checks on");
+            errors.add("CHECK constraints are not enforced: use MySQL or MariaDB, with check_constraint_checks on");
         }
-        return faults;
+        return errors;
     }
 
     /** Updates a row to the value that it already has. The row is inserted here, because any table may be empty; the caller rolls back. */
@@ -51,7 +51,7 @@ record EngineProbe(Transactions transactions) {
         return probe;
     }
 
-    private boolean keepsOthersOut(String probe, String lock) {
+    private boolean locksRow(String probe, String lock) {
         return transactions.read(holder -> finds(holder, probe, lock)
                 && !transactions.read(other -> finds(other, probe, "FOR UPDATE SKIP LOCKED")));
     }

@@ -121,14 +121,14 @@ public final class OperatorActions {
                 .set(OPERATOR_ACTIONS.PAYMENT_ID, about == null ? null : about.paymentId())
                 .set(OPERATOR_ACTIONS.AMOUNT_MINOR, amount == null ? null : amount.minor())
                 .set(OPERATOR_ACTIONS.CURRENCY, amount == null ? null : amount.currency())
-                .set(OPERATOR_ACTIONS.DETAIL, fitted(action.detail(), OPERATOR_ACTIONS.DETAIL))
-                .set(OPERATOR_ACTIONS.REASON, fitted(action.reason(), OPERATOR_ACTIONS.REASON))
-                .set(OPERATOR_ACTIONS.EVIDENCE, fitted(action.evidence(), OPERATOR_ACTIONS.EVIDENCE))
+                .set(OPERATOR_ACTIONS.DETAIL, truncate(action.detail(), OPERATOR_ACTIONS.DETAIL))
+                .set(OPERATOR_ACTIONS.REASON, truncate(action.reason(), OPERATOR_ACTIONS.REASON))
+                .set(OPERATOR_ACTIONS.EVIDENCE, truncate(action.evidence(), OPERATOR_ACTIONS.EVIDENCE))
                 .set(OPERATOR_ACTIONS.AT, DatabaseClock.NOW)
                 .execute();
     }
 
-    private static @Nullable String fitted(@Nullable String text, Field<String> column) {
+    private static @Nullable String truncate(@Nullable String text, Field<String> column) {
         return Bounded.orNull(text, column.getDataType().length());
     }
 }

@@ -89,22 +89,22 @@ public final class PlainSql {
     }
 
     /** The rows that wait for the commit, by table. */
-    private record Gathered(Map<Table<?>, List<TableRecord<?>>> rows) {}
+    private record DeferredInserts(Map<Table<?>, List<TableRecord<?>>> rows) {}
 
     /** From now on, {@link #append} gathers the rows of this transaction, and inserts each table's together before the commit. */
     public static void gatherAppends(DSLContext sql) {
-        var gathered = new Gathered(new LinkedHashMap<>());
-        sql.data(Gathered.class, gathered);
+        var deferred = new DeferredInserts(new LinkedHashMap<>());
+        sql.data(DeferredInserts.class, deferred);
         Transactions.beforeCommit(sql, () -> {
-            sql.data().remove(Gathered.class);
-            gathered.rows().values().forEach(rows -> insertAll(sql, rows));
+            sql.data().remove(DeferredInserts.class);
+            deferred.rows().values().forEach(rows -> insertAll(sql, rows));
         });
     }
 
     /** Inserts a row that this transaction does not read again. Returns its generated id; null if the row is gathered. */
     public static @Nullable Long append(DSLContext sql, TableRecord<?> row) {
-        if (sql.data(Gathered.class) instanceof Gathered gathered) {
-            gathered.rows()
+        if (sql.data(DeferredInserts.class) instanceof DeferredInserts deferred) {
+            deferred.rows()
                     .computeIfAbsent(row.getTable(), table -> new ArrayList<>())
                     .add(row);
             return null;

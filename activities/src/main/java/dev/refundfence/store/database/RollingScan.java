@@ -27,7 +27,7 @@ public final class RollingScan {
     private final Table<?> index;
     private final Condition range;
     private final List<SortField<?>> key;
-    private volatile @Nullable Record last;
+    private volatile @Nullable Record position;
 
     /** {@code key}: the columns by which {@code index} orders the rows of {@code range}. Together they are unique, and none is null. */
     public RollingScan(Table<?> index, Condition range, List<SortField<?>> key) {
@@ -44,7 +44,7 @@ public final class RollingScan {
                 .from(index)
                 .where(range)
                 .orderBy(key);
-        Record after = last;
+        Record after = position;
         List<Record> window = after == null
                 ? ordered.limit(WINDOW).fetch()
                 : ordered.seek(columns.stream()
@@ -57,9 +57,9 @@ public final class RollingScan {
                 .limit(limit)
                 .toList();
         if (found.size() == limit) {
-            last = found.getLast();
+            position = found.getLast();
         } else {
-            last = window.size() == WINDOW ? window.getLast() : null;
+            position = window.size() == WINDOW ? window.getLast() : null;
         }
         return found;
     }

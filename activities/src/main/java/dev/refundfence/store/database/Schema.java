@@ -44,7 +44,7 @@ public final class Schema {
                     .collect(Collectors.joining(", "));
             flyway.placeholders(Map.of("accounts", accounts, "schema", name(migrating.url())));
         }
-        load(flyway.locations(locations.toArray(String[]::new))).migrate();
+        loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new))).migrate();
     }
 
     private static String quoted(String name) {
@@ -65,12 +65,12 @@ public final class Schema {
 
     /** For comparing this program's migrations with those in the database. */
     static Flyway known(DatabaseLogin login) {
-        return load(flyway(login).locations(MIGRATIONS));
+        return loadAcceptingNewerMinorVersions(flyway(login).locations(MIGRATIONS));
     }
 
     // A build that knows V1 accepts V1.1, which only adds, so that two builds can run at once (docs/how-to/upgrade.md).
     // It rejects V2, which may have rules that it does not know.
-    private static Flyway load(FluentConfiguration flyway) {
+    private static Flyway loadAcceptingNewerMinorVersions(FluentConfiguration flyway) {
         MigrationInfoService migrations = flyway.load().info();
         MigrationInfo current = migrations.current();
         boolean knowsMajorVersion = current == null

@@ -26,10 +26,10 @@ public final class Transactions extends TransactionRunner {
 
     // The order of locks prevents deadlocks within a payment. InnoDB's checks of unique keys can still cause one
     // between payments.
-    private static final int DEADLOCK_ROUNDS = 4;
+    private static final int MAX_DEADLOCK_TRIES = 4;
 
     private final DataSource dataSource;
-    private volatile int deadlockRounds = DEADLOCK_ROUNDS;
+    private volatile int maxDeadlockTries = MAX_DEADLOCK_TRIES;
     private final Consumer<MetricEvent> listener;
     private final Witnesses witnesses = new Witnesses();
 
@@ -129,7 +129,7 @@ public final class Transactions extends TransactionRunner {
 
     /** Makes every deadlock fail its transaction, so that a test notices a wrong order of locks. */
     public void failOnDeadlock() {
-        deadlockRounds = 1;
+        maxDeadlockTries = 1;
     }
 
     @Override
@@ -179,7 +179,7 @@ public final class Transactions extends TransactionRunner {
     @Override
     protected int maxTries(int errorCode) {
         return switch (errorCode) {
-            case DEADLOCK -> deadlockRounds;
+            case DEADLOCK -> maxDeadlockTries;
             case LOCK_WAIT_TIMEOUT -> requestPool.get() == null ? ROUNDS : 1;
             default -> 1;
         };

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Witnesses {
 
     // More than one, because threads do not report their commits in the order of committing.
-    private static final int SENDS = 4;
+    private static final int REMEMBERED_SENDS = 4;
 
     /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
     public static final String SERVER = "COALESCE(/*!80000 @@server_uuid, */ CONCAT('server_id ', @@server_id))";
@@ -45,9 +45,9 @@ public final class Witnesses {
     // With their times, because a restored database gives the same ids to new rows.
     private final Map<Long, Instant> transitions = new HashMap<>();
     private long epoch;
-    private long issued;
+    private long lastIssuedBeat;
     private long beat;
-    private @Nullable Long leaseEnd;
+    private @Nullable Long leaseEndNanos;
     private long checkedServerStart = Long.MAX_VALUE;
     private volatile Runnable transferPublisher = () -> {};
 
@@ -87,28 +87,28 @@ public final class Witnesses {
     }
 
     private synchronized void rememberTransition(long id, Instant at) {
-        if (isWatched()) {
+        if (hasStartedChecking()) {
             transitions.put(id, at);
         }
     }
 
     private synchronized void rememberSend(long inEpoch, UUID claimId) {
-        advance(inEpoch);
+        advanceEpoch(inEpoch);
         if (inEpoch == epoch) {
             sends.addFirst(claimId.toString());
-            sends.subList(Math.min(SENDS, sends.size()), sends.size()).clear();
+            sends.subList(Math.min(REMEMBERED_SENDS, sends.size()), sends.size()).clear();
         }
     }
 
     private synchronized void rememberBeat(long inEpoch, long confirmed) {
-        advance(inEpoch);
+        advanceEpoch(inEpoch);
         if (inEpoch == epoch) {
             beat = Math.max(beat, confirmed);
         }
     }
 
     // A new epoch forgets all witnesses, because they may be among the lost commits that the adoption has accepted.
-    private void advance(long seen) {
+    private void advanceEpoch(long seen) {
         if (seen > epoch) {
             epoch = seen;
             sends.clear();
@@ -130,14 +130,14 @@ public final class Witnesses {
     /** The parameters of {@link #ARE_PRESENT}. */
     public synchronized List<Object> values() {
         List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, beat));
-        Stream.concat(sends.stream(), Stream.generate(() -> "")).limit(SENDS).forEach(values::add);
+        Stream.concat(sends.stream(), Stream.generate(() -> "")).limit(REMEMBERED_SENDS).forEach(values::add);
         values.add(sends.size());
         return values;
     }
 
     /** The heartbeat for a check. Its beat is higher than any before, confirmed or not. */
     public synchronized Heartbeat nextHeartbeat() {
-        return new Heartbeat(instance, ++issued, epoch, Map.copyOf(transitions));
+        return new Heartbeat(instance, ++lastIssuedBeat, epoch, Map.copyOf(transitions));
     }
 
     /** Remembers the confirmed heartbeat of a check. A database loses its newest commits first, so this heartbeat now vouches for its transitions. */
@@ -146,21 +146,21 @@ public final class Witnesses {
         rememberBeat(inEpoch, heartbeat.beat());
     }
 
-    private record Stored(long epoch, long beat) {}
+    private record BeatInEpoch(long epoch, long beat) {}
 
     /** Raises the heartbeat in the transaction of {@code sql}. A stored beat below the remembered one is evidence of a loss, and is left for the next check. */
     void raiseHeartbeat(DSLContext sql) {
-        Stored remembered;
+        BeatInEpoch remembered;
         synchronized (this) {
-            if (!isWatched()) {
+            if (!hasStartedChecking()) {
                 return;
             }
-            remembered = new Stored(epoch, beat);
+            remembered = new BeatInEpoch(epoch, beat);
         }
-        Stored stored = PlainSql.query(
+        BeatInEpoch stored = PlainSql.query(
                 sql,
                 "SELECT epoch, (SELECT beat FROM heartbeats WHERE instance = ? FOR UPDATE) FROM database_identity",
-                row -> new Stored(row.getLong(1), row.getLong(2)),
+                row -> new BeatInEpoch(row.getLong(1), row.getLong(2)),
                 instance);
         if (stored == null || (stored.epoch <= remembered.epoch && stored.beat < remembered.beat)) {
             return;
@@ -168,7 +168,7 @@ public final class Witnesses {
         long next;
         // Drawn under the row's lock, so that beats rise in the order of their commits.
         synchronized (this) {
-            next = ++issued;
+            next = ++lastIssuedBeat;
         }
         PlainSql.execute(
                 sql,
@@ -181,13 +181,13 @@ public final class Witnesses {
     }
 
     // A command such as `verify` never checks, so nothing would look for its witnesses.
-    private boolean isWatched() {
-        return issued > 0;
+    private boolean hasStartedChecking() {
+        return lastIssuedBeat > 0;
     }
 
     /** Lets this process send and cancel for {@code lease} after {@code startedNanos}, a reading of {@link System#nanoTime}. */
     public synchronized void renewLease(long startedNanos, Duration lease) {
-        leaseEnd = startedNanos + lease.toNanos();
+        leaseEndNanos = startedNanos + lease.toNanos();
     }
 
     /** Says that every instance has looked for its witnesses since the server started at that {@link #SERVER_START}, or has lost its lease. */
@@ -209,14 +209,14 @@ public final class Witnesses {
     /** From now on this process needs a lease; one that it has is kept. {@code publisher} does what {@link #publishTransfers} says. */
     public synchronized void watchedBy(Runnable publisher) {
         transferPublisher = publisher;
-        if (leaseEnd == null) {
-            leaseEnd = System.nanoTime();
+        if (leaseEndNanos == null) {
+            leaseEndNanos = System.nanoTime();
             checkedServerStart = 0;
         }
     }
 
     /** Whether this process has lately seen that no other database has replaced its own. True if nothing watches that. */
     public synchronized boolean holdsLease() {
-        return leaseEnd == null || leaseEnd - System.nanoTime() > 0;
+        return leaseEndNanos == null || leaseEndNanos - System.nanoTime() > 0;
     }
 }

@@ -88,11 +88,11 @@ public final class EvidenceFold {
 
     private ProviderOutcome strongest() {
         return success()
-                .or(() -> any(Mismatch.class))
+                .or(() -> anyProof(Mismatch.class))
                 .or(() -> Optional.of(current).filter(Ambiguous.class::isInstance))
                 .or(this::pending)
-                .or(() -> any(Failed.class))
-                .orElseGet(this::withoutProofOfTheRefund);
+                .or(() -> anyProof(Failed.class))
+                .orElseGet(this::declinedOrCurrent);
     }
 
     private Optional<ProviderOutcome> success() {
@@ -127,9 +127,9 @@ public final class EvidenceFold {
         return id != null && ids.contains(id);
     }
 
-    private ProviderOutcome withoutProofOfTheRefund() {
+    private ProviderOutcome declinedOrCurrent() {
         // An operator ordered another send after a temporary decline. If that send did not leave, it is still due.
-        ProviderOutcome outcome = any(Declined.class)
+        ProviderOutcome outcome = anyProof(Declined.class)
                 .filter(refusal ->
                         !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)
                 .orElse(current);
@@ -142,7 +142,7 @@ public final class EvidenceFold {
         return hint instanceof Succeeded || hint instanceof Pending || hint instanceof Mismatch;
     }
 
-    private Optional<ProviderOutcome> any(Class<? extends ProviderOutcome> kind) {
+    private Optional<ProviderOutcome> anyProof(Class<? extends ProviderOutcome> kind) {
         return proofs.stream().filter(kind::isInstance).min(preferringCurrent());
     }
 

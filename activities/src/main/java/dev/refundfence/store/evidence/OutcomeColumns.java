@@ -31,14 +31,14 @@ public final class OutcomeColumns {
     public static @Nullable String detail(ProviderOutcome outcome) {
         return switch (outcome) {
             case Succeeded s -> null;
-            case Pending p -> cut(p.reason());
-            case Failed f -> cut(f.code());
-            case Declined d -> cut(d.code());
-            case NotSent n -> cut(n.why());
-            case NotFound n -> cut(n.how());
+            case Pending p -> truncate(p.reason());
+            case Failed f -> truncate(f.code());
+            case Declined d -> truncate(d.code());
+            case NotSent n -> truncate(n.why());
+            case NotFound n -> truncate(n.how());
             case Ambiguous a -> join(a.candidates());
-            case Mismatch m -> cut(m.what());
-            case Unknown u -> cut(u.why());
+            case Mismatch m -> truncate(m.what());
+            case Unknown u -> truncate(u.why());
         };
     }
 
@@ -63,9 +63,9 @@ public final class OutcomeColumns {
         String text = detail == null ? "" : detail;
         ReviewReason review = reviewReason == null ? null : ReviewReason.of(reviewReason);
         return switch (word) {
-            case "succeeded" -> new Succeeded(named(word, providerRefundId));
+            case "succeeded" -> new Succeeded(requireRefundId(word, providerRefundId));
             case "pending" -> new Pending(providerRefundId, text, review == ReviewReason.INSUFFICIENT_BALANCE);
-            case "failed" -> new Failed(named(word, providerRefundId), text, review);
+            case "failed" -> new Failed(requireRefundId(word, providerRefundId), text, review);
             case "declined" -> new Declined(text, review, replayed);
             case "not_sent" -> new NotSent(text);
             case "not_found" -> new NotFound(text);
@@ -76,14 +76,14 @@ public final class OutcomeColumns {
         };
     }
 
-    private static String named(String word, @Nullable String providerRefundId) {
+    private static String requireRefundId(String word, @Nullable String providerRefundId) {
         if (providerRefundId == null) {
             throw new IllegalStateException("an observation of outcome " + word + " names no provider_refund_id");
         }
         return providerRefundId;
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         return Bounded.text(text, DETAIL_LENGTH);
     }
 

@@ -90,8 +90,8 @@ public final class DisputeInbox {
             if (!namesPayment) {
                 ids = DisputeReports.keep(sql, provider, account, event);
             }
-            var placed = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
-            boolean applied = store(sql, provider, account, placed);
+            var withPayment = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
+            boolean applied = store(sql, provider, account, withPayment);
             for (Dispute kept :
                     namesPayment ? DisputeReports.kept(sql, provider, account, event) : List.<Dispute>of()) {
                 applied |= store(sql, provider, account, kept);

@@ -48,10 +48,10 @@ import org.jspecify.annotations.Nullable;
 public final class EvidenceInbox {
 
     /** The longest id that fits {@code dedup_key} after the account. Longer ids are hashed. */
-    private static final int LONGEST_ID = 100;
+    private static final int MAX_ID_LENGTH = 100;
 
     // Their payment stays locked until the COMMIT, and others wait two seconds for a lock.
-    private static final int CONFIRMED_AT_ONCE = 50;
+    private static final int CONFIRMATIONS_PER_TRANSACTION = 50;
 
     private final Transactions transactions;
 
@@ -94,15 +94,15 @@ public final class EvidenceInbox {
     public void store(String provider, String account, SettlementLine line) {
         var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, true);
         if (store(origin, dedupKey(origin, line), line.event()) instanceof InboxAnswer.SeenBefore) {
-            countAgain(origin, line.event().about(), line.reported());
+            applyRepeatedReport(origin, line.event().about(), line.reported());
         }
     }
 
     // The earlier report of this refund may have been refuted or dismissed, and the repeat may still be true.
-    private void countAgain(Origin origin, ProviderEvent.About about, ReportedRefund told) {
+    private void applyRepeatedReport(Origin origin, ProviderEvent.About about, ReportedRefund reported) {
         transactions.write(sql -> {
             LockedRefund refund = lockRefund(sql, origin, about);
-            return EvidenceRule.count(sql, refund, told, origin, told.outcome());
+            return EvidenceRule.count(sql, refund, reported, origin, reported.outcome());
         });
     }
 
@@ -127,11 +127,11 @@ public final class EvidenceInbox {
             String status = event.reply().statusWord();
             InboxAnswer answer =
                     store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
-            ReportedRefund told = event.refund();
+            ReportedRefund reported = event.refund();
             if (answer instanceof InboxAnswer.SeenBefore
-                    && told != null
-                    && transactions.read(sql -> EvidenceRule.isNewsAgain(sql, origin, told))) {
-                countAgain(origin, event.about(), told);
+                    && reported != null
+                    && transactions.read(sql -> EvidenceRule.isNewsAgain(sql, origin, reported))) {
+                applyRepeatedReport(origin, event.about(), reported);
             }
         }
     }
@@ -147,8 +147,8 @@ public final class EvidenceInbox {
                 .toList();
         List<ProviderEvent> news =
                 outside.isEmpty() ? outside : transactions.read(sql -> ListedRefunds.news(sql, origin, outside));
-        for (int from = 0; from < news.size(); from += CONFIRMED_AT_ONCE) {
-            List<ProviderEvent> part = news.subList(from, Math.min(from + CONFIRMED_AT_ONCE, news.size()));
+        for (int from = 0; from < news.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
+            List<ProviderEvent> part = news.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, news.size()));
             transactions.write(sql -> {
                 LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
                 part.forEach(event -> ListedRefunds.confirm(sql, origin, event));
@@ -187,7 +187,7 @@ public final class EvidenceInbox {
     public void store(Origin origin, PaymentHint hint) {
         transactions.write(sql -> {
             // A total that equals our records writes nothing, so there is nothing to witness.
-            if (!count(sql, origin, hint)) {
+            if (!applyHint(sql, origin, hint)) {
                 Transactions.skipHeartbeat(sql);
             }
             return true;
@@ -211,7 +211,7 @@ public final class EvidenceInbox {
     }
 
     /** Returns whether anything was stored. */
-    private static boolean count(DSLContext sql, Origin origin, PaymentHint hint) {
+    private static boolean applyHint(DSLContext sql, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
         boolean stored = false;
@@ -267,8 +267,8 @@ public final class EvidenceInbox {
 
     private static InboxAnswer insert(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         LockedRefund refund = lockRefund(sql, origin, event.about());
-        ReportedRefund told = event.refund();
-        ReportedRefund news = told == null && refund == null ? changeOfCountedRefund(sql, origin, event.about()) : told;
+        ReportedRefund reported = event.refund();
+        ReportedRefund news = reported == null && refund == null ? changeOfCountedRefund(sql, origin, event.about()) : reported;
         InboxAnswer answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
@@ -281,25 +281,25 @@ public final class EvidenceInbox {
         } else {
             ProviderOutcome outcome = event.meaning().apply(refund.order());
             answer = apply(refund, origin, dedupKey, event);
-            if (told == null) {
+            if (reported == null) {
                 EvidenceRule.count(refund, outcome, event.reply(), origin);
             } else {
                 boolean isKnown =
-                        EvidenceRule.count(sql, refund, told, origin, outcome).isAsBefore();
+                        EvidenceRule.count(sql, refund, reported, origin, outcome).isAsBefore();
                 // Most webhooks repeat a booked success. A failover that loses one loses nothing.
                 if (isKnown
                         && refund.state().isClosed()
                         && !refund.payment.row.touched()
                         && event.reply().hint() == null
-                        && told.status() == ReportedRefund.Status.SUCCEEDED
+                        && reported.status() == ReportedRefund.Status.SUCCEEDED
                         && origin.grade() == Origin.Grade.HINT) {
                     Transactions.skipHeartbeat(sql);
                 }
             }
         }
         // Without a description, the hint only stands in for a refund that we cannot find: see ProviderEvent.
-        if (event.reply().hint() != null && (told != null || (refund == null && news == null))) {
-            count(sql, origin, event.reply().hint());
+        if (event.reply().hint() != null && (reported != null || (refund == null && news == null))) {
+            applyHint(sql, origin, event.reply().hint());
         }
         return answer;
     }
@@ -357,11 +357,11 @@ public final class EvidenceInbox {
         String id = about.providerRefundId();
         LockedRefund byKey =
                 key == null ? null : LockedRefund.lockByProviderKey(sql, origin.provider(), origin.account(), key);
-        Long jobId = byKey != null || id == null ? null : paidBy(sql, origin, id);
+        Long jobId = byKey != null || id == null ? null : jobPaidBy(sql, origin, id);
         return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
     }
 
-    private static @Nullable Long paidBy(DSLContext sql, Origin origin, String providerRefundId) {
+    private static @Nullable Long jobPaidBy(DSLContext sql, Origin origin, String providerRefundId) {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
             // Example: the old system and we were both asked for one key. If the old system's refund fails, ours has
@@ -378,6 +378,6 @@ public final class EvidenceInbox {
     }
 
     private static String dedupKey(Origin origin, String id) {
-        return "event/" + origin.account() + "/" + (id.length() <= LONGEST_ID ? id : Sha256.hex(id));
+        return "event/" + origin.account() + "/" + (id.length() <= MAX_ID_LENGTH ? id : Sha256.hex(id));
     }
 }

@@ -76,38 +76,38 @@ final class ListedRefunds {
                 .fetchMap(OUTFLOWS.REFERENCE, OUTFLOWS.PROVEN);
         return listed.stream()
                 .filter(event -> {
-                    ReportedRefund told = event.refund();
+                    ReportedRefund reported = event.refund();
                     // Some providers list the requests that they refused. One of ours may fail before its success
                     // arrives.
-                    if (told == null) {
+                    if (reported == null) {
                         return true;
                     }
-                    boolean isUnknownFailure = told.status() == ReportedRefund.Status.FAILED
+                    boolean isUnknownFailure = reported.status() == ReportedRefund.Status.FAILED
                             && !sends.contains(event.about().providerKey())
-                            && !proven.containsKey(told.providerRefundId());
-                    return !isUnknownFailure && !told.status().word().equals(proven.get(told.providerRefundId()));
+                            && !proven.containsKey(reported.providerRefundId());
+                    return !isUnknownFailure && !reported.status().word().equals(proven.get(reported.providerRefundId()));
                 })
                 .toList();
     }
 
     /** Whether the entry is a succeeded refund of this payment that has no key of ours. */
     static boolean isPaidOutside(ProviderEvent event, PaymentQuery payment) {
-        ReportedRefund told = event.refund();
-        return told != null
+        ReportedRefund reported = event.refund();
+        return reported != null
                 && event.about().providerKey() == null
-                && told.status() == ReportedRefund.Status.SUCCEEDED
-                && told.providerPaymentIds().contains(payment.providerPaymentId());
+                && reported.status() == ReportedRefund.Status.SUCCEEDED
+                && reported.providerPaymentIds().contains(payment.providerPaymentId());
     }
 
     /** Leaves an outflow to its own look-up if a proof, a hint of a failure, an operator or one of our refunds already has a say in it. */
     static void confirm(DSLContext sql, Origin origin, ProviderEvent event) {
-        ReportedRefund told = Objects.requireNonNull(event.refund());
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, told.providerRefundId());
+        ReportedRefund reported = Objects.requireNonNull(event.refund());
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
         Outflow known = outflow.outflow();
         OutflowStatus.Doubt hint = known.status().doubt();
         boolean mayHaveFailed = hint != null && hint.says() == ReportedRefund.Status.FAILED;
         if (known.status().proven() == null && !known.watched() && known.pays() == null && !mayHaveFailed) {
-            outflow.learn(told, origin, null);
+            outflow.learn(reported, origin, null);
             outflow.save();
             EvidenceInbox.appendUnmatched(sql, origin, "outflow/" + UUID.randomUUID(), event);
         }

@@ -44,7 +44,7 @@ public final class OrphanMatcher {
                     .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)));
 
     private final Transactions transactions;
-    private final RollingScan all = newestFirst();
+    private final RollingScan scanOfAll = newestFirst();
 
     public OrphanMatcher(Transactions transactions) {
         this.transactions = transactions;
@@ -57,7 +57,7 @@ public final class OrphanMatcher {
      */
     public int matchNext(int limit) {
         List<Match> found = transactions.read(sql -> {
-            List<Long> ids = Stream.of(newestFirst(), all)
+            List<Long> ids = Stream.of(newestFirst(), scanOfAll)
                     .flatMap(scan -> scan.next(sql, IS_NEW_MATCH, limit).stream())
                     .map(row -> row.get(PROVIDER_OBSERVATIONS.ID))
                     .toList();

@@ -122,44 +122,44 @@ public final class OutflowLookUps {
      */
     public void writeShown(Claim claim, ProviderEvent shown) {
         ProviderContract contract = claim.contract();
-        ReportedRefund told = Objects.requireNonNull(shown.refund());
+        ReportedRefund reported = Objects.requireNonNull(shown.refund());
         transactions.write(sql -> {
             LockedRefund refund = EvidenceInbox.lockRefund(sql, claim.origin(), shown.about());
             if (refund != null) {
-                OrphanMatcher.matchAll(refund, told.providerRefundId());
+                OrphanMatcher.matchAll(refund, reported.providerRefundId());
             }
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             boolean newest = outflow.row().getAttempt() == claim.attempt();
-            if (told.status() == Status.FAILED && refund != null && mayPayAgain(refund, contract)) {
+            if (reported.status() == Status.FAILED && refund != null && mayPayAgain(refund, contract)) {
                 if (newest) {
-                    conclude(outflow, outflow.outflow().status(), null, contract);
+                    setStatusAndNextLookUp(outflow, outflow.outflow().status(), null, contract);
                     outflow.save();
                 }
                 return true;
             }
             Origin origin = newest ? claim.origin() : claim.origin().as(Origin.Grade.PROOF);
             Outflow before = outflow.outflow();
-            outflow.learn(told, origin, refund == null ? null : refund.row);
+            outflow.learn(reported, origin, refund == null ? null : refund.row);
             if (newest) {
                 OutflowStatus status =
-                        before.status().shown(told.status(), contract.isFailureFinal(), contract, outflow.now());
-                conclude(outflow, status, null, contract);
+                        before.status().shown(reported.status(), contract.isFailureFinal(), contract, outflow.now());
+                setStatusAndNextLookUp(outflow, status, null, contract);
             }
             ProviderOutcome outcome =
-                    refund == null ? told.outcome() : shown.meaning().apply(refund.order());
+                    refund == null ? reported.outcome() : shown.meaning().apply(refund.order());
             String code = outcome instanceof ProviderOutcome.Failed failed ? failed.code() : "failed";
             EvidenceRule.save(sql, refund, outflow, code);
             boolean changed = !before.money().equals(outflow.outflow().money());
             PaymentHint hint = shown.reply().hint();
             LockedPayment payment = outflow.payment();
             if (payment != null && contract.terms().readsPayment()) {
-                lookForHiddenMoney(payment, before.id(), changed && refund == null, hint);
+                requestReadIfMoneyMayBeHidden(payment, before.id(), changed && refund == null, hint);
             }
             // A poll that shows nothing new is not kept: it would reopen a review each time.
             String dedupKey = "outflow/" + UUID.randomUUID();
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, origin, dedupKey, shown);
-                if (told.status() == Status.FAILED && contract.terms().readsPayment()) {
+                if (reported.status() == Status.FAILED && contract.terms().readsPayment()) {
                     // Somebody may now pay it another way, so find out first whether it failed because of other money.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
                     Outflows.hint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
@@ -176,7 +176,7 @@ public final class OutflowLookUps {
      * Makes a read due if the look-up has seen a total that differs from our records, or news about a refund that was made outside. Such a refund may
      * replace another that has come back, and if only one of the two is reported, the provider's total hides the other.
      */
-    private static void lookForHiddenMoney(
+    private static void requestReadIfMoneyMayBeHidden(
             LockedPayment payment, long outflowId, boolean isNewsFromOutside, @Nullable PaymentHint seen) {
         Money total = seen == null ? null : seen.refunded();
         if (total == null && !isNewsFromOutside) {
@@ -212,13 +212,13 @@ public final class OutflowLookUps {
         write(claim, null, locked -> {
             LockedPayment payment = Objects.requireNonNull(locked.payment());
             if (outflow.kind() == Outflow.Kind.REFUND) {
-                return afterTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
+                return statusFromTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
             }
             // Money that the read explains counts under its own name now, so the unexplained outflow is reversed.
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.refunds() == PaymentRead.Refunds.EXPLAINED
-                                    && namesItsMoney(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
+                                    && readExplains(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
                     : disputes.stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
                             .map(dispute -> dispute.status().ofMoney())
@@ -230,7 +230,7 @@ public final class OutflowLookUps {
     }
 
     /** For example, a send is refused as "already refunded". A read that lists no refund and no dispute does not explain that. */
-    private static boolean namesItsMoney(
+    private static boolean readExplains(
             List<ProviderEvent> refunds, List<Dispute> disputes, Outflow unexplained, String providerPaymentId) {
         if (unexplained.source() != Outflow.Source.BANK) {
             return unexplained.amount() != null
@@ -247,21 +247,21 @@ public final class OutflowLookUps {
     }
 
     /** At a provider without keys, a total that covers our records proves each refund in them. A lower total puts each in doubt. */
-    private static OutflowStatus afterTotal(
+    private static OutflowStatus statusFromTotal(
             LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
         Outflow outflow = locked.outflow();
         OutflowStatus status = outflow.status();
         long booked = DifferenceRules.booked(books);
-        boolean isSettled = !books.isTurnTaken() && !total.pending();
+        boolean isTotalStable = !books.isTurnTaken() && !total.pending();
         if (total.listed().containsKey(outflow.reference())
-                || (isSettled && outflow.isConfirmed() && total.minor() >= booked)) {
+                || (isTotalStable && outflow.isConfirmed() && total.minor() >= booked)) {
             return status.shown(Status.SUCCEEDED, true, contract, locked.now());
         }
         // A file's line is no further money if our records account for the whole total.
-        if (isSettled && !outflow.isConfirmed() && total.minor() == booked) {
+        if (isTotalStable && !outflow.isConfirmed() && total.minor() == booked) {
             return status.notFound(outflow.source().isRefutable(), contract, locked.now());
         }
-        return (isSettled && outflow.isConfirmed() ? status.hinted(Status.UNKNOWN, false, true, locked.now()) : status)
+        return (isTotalStable && outflow.isConfirmed() ? status.hinted(Status.UNKNOWN, false, true, locked.now()) : status)
                 .unanswered(contract, locked.now());
     }
 
@@ -286,14 +286,14 @@ public final class OutflowLookUps {
         });
     }
 
-    private void write(Claim claim, @Nullable ProviderOutcome unshown, Function<LockedOutflow, OutflowStatus> result) {
+    private void write(Claim claim, @Nullable ProviderOutcome outcomeIfNotShown, Function<LockedOutflow, OutflowStatus> result) {
         transactions.write(sql -> {
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             if (outflow.row().getAttempt() != claim.attempt()) {
                 return false;
             }
             boolean wasOverdue = outflow.row().getOverdue();
-            conclude(outflow, result.apply(outflow), unshown, claim.contract());
+            setStatusAndNextLookUp(outflow, result.apply(outflow), outcomeIfNotShown, claim.contract());
             if (outflow.row().getScope() == null
                     && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
                     && outflow.row().getOverdue()
@@ -309,12 +309,12 @@ public final class OutflowLookUps {
         });
     }
 
-    /** {@code unshown}: how the look-up ended; null if it showed the outflow. */
-    private static void conclude(
-            LockedOutflow outflow, OutflowStatus status, @Nullable ProviderOutcome unshown, ProviderContract contract) {
+    /** {@code outcomeIfNotShown}: how the look-up ended; null if it showed the outflow. */
+    private static void setStatusAndNextLookUp(
+            LockedOutflow outflow, OutflowStatus status, @Nullable ProviderOutcome outcomeIfNotShown, ProviderContract contract) {
 
-        boolean unanswered = unshown instanceof ProviderOutcome.NotSent
-                || (unshown instanceof ProviderOutcome.Unknown && !unshown.equals(ProviderOutcome.Unknown.NO_WAY));
+        boolean unanswered = outcomeIfNotShown instanceof ProviderOutcome.NotSent
+                || (outcomeIfNotShown instanceof ProviderOutcome.Unknown && !outcomeIfNotShown.equals(ProviderOutcome.Unknown.NO_WAY));
         outflow.set(status);
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());
@@ -328,6 +328,6 @@ public final class OutflowLookUps {
         outflow.lookUpAgainAfter(
                 pointless || staysOrphan || givenUp
                         ? null
-                        : Backoff.atLeastAsAsked(status.pause(countedAt, contract, outflow.now()), unshown));
+                        : Backoff.atLeastAsAsked(status.pause(countedAt, contract, outflow.now()), outcomeIfNotShown));
     }
 }

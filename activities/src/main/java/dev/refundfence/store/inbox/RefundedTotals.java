@@ -21,7 +21,7 @@ import java.util.UUID;
 /** Brings a payment's books up to the total that a provider without keys has shown. Thread-safe. */
 public final class RefundedTotals {
 
-    private static final int NAME_LENGTH = 13;
+    private static final int RANDOM_SUFFIX_LENGTH = 13;
 
     private final Transactions transactions;
 
@@ -54,10 +54,10 @@ public final class RefundedTotals {
                     named.values().stream().mapToLong(Long::longValue).sum() == rise
                             && named.keySet().stream().noneMatch(id -> isDismissed(books, id));
             if (namesAll) {
-                named.forEach((id, minor) -> add(payment, Outflow.Source.LOOKUP, id, minor, total));
+                named.forEach((id, minor) -> addOutsideRefund(payment, Outflow.Source.LOOKUP, id, minor, total));
             } else {
-                String name = "difference-" + UUID.randomUUID().toString().substring(0, NAME_LENGTH);
-                add(payment, Outflow.Source.TOTAL, name, rise, total);
+                String name = "difference-" + UUID.randomUUID().toString().substring(0, RANDOM_SUFFIX_LENGTH);
+                addOutsideRefund(payment, Outflow.Source.TOTAL, name, rise, total);
             }
             return TransactionResult.commit(true);
         });
@@ -68,16 +68,16 @@ public final class RefundedTotals {
         return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.counts());
     }
 
-    private static void add(LockedPayment payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
+    private static void addOutsideRefund(LockedPayment payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
         var amount = new Money(minor, payment.row.getCurrency());
-        var told = new ReportedRefund(
+        var reported = new ReportedRefund(
                 id, List.of(payment.row.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
-        EvidenceRule.count(payment.sql, null, told, payment.origin(source, Origin.Grade.CURRENT, true), told.outcome());
+        EvidenceRule.count(payment.sql, null, reported, payment.origin(source, Origin.Grade.CURRENT, true), reported.outcome());
         var reply = new Reply("total", amount, total.evidence());
         EvidenceInbox.appendUnmatched(
                 payment.sql,
                 payment.origin(Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true),
                 "outflow/" + UUID.randomUUID(),
-                new ProviderEvent(id, new ProviderEvent.About(null, id), order -> told.outcome(), reply, told));
+                new ProviderEvent(id, new ProviderEvent.About(null, id), order -> reported.outcome(), reply, reported));
     }
 }

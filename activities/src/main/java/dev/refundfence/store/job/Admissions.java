@@ -55,11 +55,11 @@ public final class Admissions {
 
     // Unclaimed admissions go out together when a stalled Temporal resumes, so their permits are limited to this many
     // seconds of the rate limit: 15 permits at 25 requests a second.
-    private static final double UNCLAIMED_SECONDS = 0.6;
+    private static final double MAX_UNCLAIMED_SECONDS = 0.6;
     // At least two, so that one stuck workflow does not stop a provider with a low limit.
-    private static final int FEWEST_UNCLAIMED = 2;
-    private static final int MOST_UNCLAIMED = 64;
-    private static final int MOST_OUTFLOW_LOOK_UPS = 16;
+    private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
+    private static final int MAX_UNCLAIMED = 64;
+    private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
     // While nothing waits, each instance holds the permits of this many seconds, so that admitAtOnce needs no SQL.
     private static final double RESERVE_SECONDS = 0.2;
@@ -73,7 +73,7 @@ public final class Admissions {
     private final PermitBalances balances;
     private final Duration timeout;
     private final BooleanSupplier databaseAllowsSends;
-    private final Map<String, Provider> providers;
+    private final Map<String, ProviderState> providers;
     private volatile boolean closed;
 
     /** A provider as this instance is configured for it. */
@@ -122,26 +122,26 @@ public final class Admissions {
         this.balances = balances;
         this.timeout = timeout;
         this.databaseAllowsSends = databaseAllowsSends;
-        this.providers = accounts.stream().collect(Collectors.toMap(Account::provider, Provider::new));
+        this.providers = accounts.stream().collect(Collectors.toMap(Account::provider, ProviderState::new));
     }
 
     /** What this instance remembers about a provider between two rounds. */
-    private static final class Provider {
+    private static final class ProviderState {
         final Account account;
-        final WorkQueue.RoundRobin turns = new WorkQueue.RoundRobin();
+        final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
         final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
         // How many new refunds may skip the queue until the next round; zero or less while others wait.
-        final AtomicInteger placesAtOnce = new AtomicInteger();
-        boolean takesNewestOutflows;
-        volatile long outflowsRestUntil = System.nanoTime();
+        final AtomicInteger slotsToSkipQueue = new AtomicInteger();
+        boolean newestLookUpsFirst;
+        volatile long lookUpsPausedUntilNanos = System.nanoTime();
 
-        Provider(Account account) {
+        ProviderState(Account account) {
             this.account = account;
         }
     }
 
     /** A provider's row of {@code provider_rate_limits}, with its controls. {@code perSecond} is null unless an operator has set it. */
-    private record Limit(
+    private record RateLimitRow(
             String provider,
             Instant now,
             Instant paidUntil,
@@ -156,9 +156,9 @@ public final class Admissions {
             return new Unclaimed(count + 1, permits + more.count());
         }
 
-        boolean leaveRoom(TokenBucket bucket) {
-            return count < FEWEST_UNCLAIMED
-                    || (count < MOST_UNCLAIMED && permits < UNCLAIMED_SECONDS * bucket.perSecond());
+        boolean allowAnother(TokenBucket bucket) {
+            return count < ALWAYS_ALLOWED_UNCLAIMED
+                    || (count < MAX_UNCLAIMED && permits < MAX_UNCLAIMED_SECONDS * bucket.perSecond());
         }
     }
 
@@ -166,12 +166,12 @@ public final class Admissions {
     public List<Work> admitDueWork() {
         List<Round> rounds = transactions.read(sql -> {
             List<WorkQueue> queues = WorkQueue.readAll(sql);
-            return readLimits(sql).stream()
+            return readRateLimitRows(sql).stream()
                     .map(limit -> new Round(sql, limit, queues))
                     .toList();
         });
         if (rounds.size() < providers.size()) {
-            createLimits();
+            createRateLimitRows();
             return admitDueWork();
         }
         List<Work> admitted = new ArrayList<>();
@@ -186,7 +186,7 @@ public final class Admissions {
         return admitted;
     }
 
-    private List<Limit> readLimits(DSLContext sql) {
+    private List<RateLimitRow> readRateLimitRows(DSLContext sql) {
         return sql.select(
                         PROVIDER_RATE_LIMITS.PROVIDER,
                         DatabaseClock.NOW,
@@ -198,10 +198,10 @@ public final class Admissions {
                 .leftJoin(PROVIDER_CONTROLS)
                 .on(PROVIDER_CONTROLS.PROVIDER.eq(PROVIDER_RATE_LIMITS.PROVIDER))
                 .where(PROVIDER_RATE_LIMITS.PROVIDER.in(providers.keySet()))
-                .fetch(Records.mapping(Limit::new));
+                .fetch(Records.mapping(RateLimitRow::new));
     }
 
-    private void createLimits() {
+    private void createRateLimitRows() {
         for (String provider : providers.keySet()) {
             transactions.writeBookkeeping(sql -> sql.insertInto(PROVIDER_RATE_LIMITS)
                     .values(provider, Instant.EPOCH)
@@ -212,28 +212,28 @@ public final class Admissions {
 
     /** One provider's part of a round. */
     private final class Round {
-        private final Provider provider;
+        private final ProviderState provider;
         private final String name;
-        private final Limit limit;
-        private final boolean takesSends;
+        private final RateLimitRow limit;
+        private final boolean sendsAllowed;
         private final List<WorkQueue> due;
         private final Unclaimed unclaimedBefore;
 
-        Round(DSLContext sql, Limit limit, List<WorkQueue> queues) {
+        Round(DSLContext sql, RateLimitRow limit, List<WorkQueue> queues) {
             this.name = limit.provider();
             this.provider = Objects.requireNonNull(providers.get(name));
             this.limit = limit;
-            this.takesSends = !limit.paused() && databaseAllowsSends.getAsBoolean();
+            this.sendsAllowed = !limit.paused() && databaseAllowsSends.getAsBoolean();
             List<WorkQueue> own = queues.stream()
                     .filter(queue -> queue.provider().equals(name))
                     .toList();
             this.due = own.stream()
-                    .filter(queue -> isOpen(queue) && !queue.firstDueAt().isAfter(dueBy(queue)))
+                    .filter(queue -> isUnblocked(queue) && !queue.firstDueAt().isAfter(dueCutoff(queue)))
                     .toList();
             this.unclaimedBefore = countUnclaimed(sql, own);
         }
 
-        private boolean isOpen(WorkQueue queue) {
+        private boolean isUnblocked(WorkQueue queue) {
             if (queue.lane() == Lane.NO_CALL) {
                 return true;
             }
@@ -241,17 +241,17 @@ public final class Admissions {
                 return false;
             }
             if (queue.isOfOutflows()) {
-                return isOurs(queue) && System.nanoTime() - provider.outflowsRestUntil >= 0;
+                return isOfConfiguredAccount(queue) && System.nanoTime() - provider.lookUpsPausedUntilNanos >= 0;
             }
-            return takesSends || !queue.lane().sends();
+            return sendsAllowed || !queue.lane().sends();
         }
 
-        private boolean isOurs(WorkQueue queue) {
+        private boolean isOfConfiguredAccount(WorkQueue queue) {
             return queue.account().equals(provider.account.account());
         }
 
-        private Instant dueBy(WorkQueue queue) {
-            return isOurs(queue) ? limit.now() : limit.now().minus(Claims.WAIT_FOR_ITS_ACCOUNT);
+        private Instant dueCutoff(WorkQueue queue) {
+            return isOfConfiguredAccount(queue) ? limit.now() : limit.now().minus(Claims.WAIT_FOR_ITS_ACCOUNT);
         }
 
         private Unclaimed countUnclaimed(DSLContext sql, List<WorkQueue> queues) {
@@ -269,54 +269,54 @@ public final class Admissions {
         }
 
         List<Work> run() {
-            double held = balances.of(name);
+            double heldPermits = balances.of(name);
             double perSecond = Objects.requireNonNullElse(
                     limit.perSecond(), provider.account.contract().wire().callsPerSecond());
             double reserve = RESERVE_SECONDS * perSecond;
             TokenBucket shared = TokenBucket.of(perSecond, limit.paidUntil(), limit.now());
-            Choice choice = new Choice(shared.minus(-held));
-            boolean balanceIsRight = due.isEmpty()
-                    ? held >= 0 && held <= 2 * reserve && (held >= reserve * 3 / 4 || !shared.hasRoom())
-                    : held == 0;
+            Selection selection = new Selection(shared.minus(-heldPermits));
+            boolean balanceIsInRange = due.isEmpty()
+                    ? heldPermits >= 0 && heldPermits <= 2 * reserve && (heldPermits >= reserve * 3 / 4 || !shared.hasRoom())
+                    : heldPermits == 0;
             // TokenBucket.of caps a debt. The capped debt must be stored, or a longer stored one would keep it at the
             // cap until all of that had passed.
-            if (!balanceIsRight || !choice.admissible().isEmpty() || shared.isAtLongestDebt()) {
-                choice = transactions.run(sql -> admit(sql, shared, held, reserve));
+            if (!balanceIsInRange || !selection.admissible().isEmpty() || shared.isAtLongestDebt()) {
+                selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }
-            boolean isFree =
-                    takesSends && choice.waiting.isEmpty() && !limit.lockedOut() && choice.unclaimed.leaveRoom(shared);
-            provider.placesAtOnce.set(isFree ? MOST_UNCLAIMED - choice.unclaimed.count() : 0);
-            for (Work work : choice.admitted) {
+            boolean maySkipQueue =
+                    sendsAllowed && selection.waiting.isEmpty() && !limit.lockedOut() && selection.unclaimed.allowAnother(shared);
+            provider.slotsToSkipQueue.set(maySkipQueue ? MAX_UNCLAIMED - selection.unclaimed.count() : 0);
+            for (Work work : selection.admitted) {
                 if (work instanceof LookUp lookUp) {
                     provider.subjectsInFlight.add(lookUp.subject());
                 }
             }
-            return choice.admitted;
+            return selection.admitted;
         }
 
         /** Settles this instance's balance, admits what fits, and keeps a reserve if nothing is left waiting. */
-        private TransactionResult<Choice> admit(DSLContext sql, TokenBucket shared, double held, double reserve) {
+        private TransactionResult<Selection> admit(DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
             Transactions.skipHeartbeat(sql);
-            Choice choice = new Choice(shared.minus(-held));
-            choice.choose(sql);
-            mark(sql, choice.admitted);
-            double kept = choice.waiting.isEmpty() ? Math.clamp(choice.bucket.permits(), 0, reserve) : 0;
+            Selection selection = new Selection(shared.minus(-heldPermits));
+            selection.selectWork(sql);
+            markAdmitted(sql, selection.admitted);
+            double kept = selection.waiting.isEmpty() ? Math.clamp(selection.bucket.permits(), 0, reserve) : 0;
             // The last statement, because all instances share this row, and it stays locked until the commit.
-            int paid = PlainSql.execute(
+            int updated = PlainSql.execute(
                     sql,
                     "UPDATE provider_rate_limits SET paid_until = ? WHERE provider = ? AND paid_until = ?",
-                    choice.bucket.minus(kept).paidUntil(limit.now()),
+                    selection.bucket.minus(kept).paidUntil(limit.now()),
                     name,
                     limit.paidUntil());
-            if (paid == 0) {
+            if (updated == 0) {
                 // Another instance has drawn permits since this round began.
-                return TransactionResult.rollBack(new Choice(shared));
+                return TransactionResult.rollBack(new Selection(shared));
             }
-            Transactions.afterCommit(sql, () -> balances.add(name, kept - held));
-            return TransactionResult.commit(choice);
+            Transactions.afterCommit(sql, () -> balances.add(name, kept - heldPermits));
+            return TransactionResult.commit(selection);
         }
 
-        private void mark(DSLContext sql, List<Work> admitted) {
+        private void markAdmitted(DSLContext sql, List<Work> admitted) {
             Map<Integer, List<Long>> byPermits = new HashMap<>();
             for (Work work : admitted) {
                 if (work instanceof Refund refund) {
@@ -337,14 +337,14 @@ public final class Admissions {
         }
 
         /** Takes work from the queues in turn, for as long as the limits leave room. */
-        private final class Choice {
+        private final class Selection {
             final List<Work> admitted = new ArrayList<>();
             final List<WorkQueue> waiting = new ArrayList<>(due);
             TokenBucket bucket;
             Unclaimed unclaimed = unclaimedBefore;
             int outflowLookUps = provider.subjectsInFlight.size();
 
-            Choice(TokenBucket bucket) {
+            Selection(TokenBucket bucket) {
                 this.bucket = bucket;
             }
 
@@ -354,22 +354,22 @@ public final class Admissions {
 
             private boolean hasRoom(WorkQueue queue) {
                 if (queue.lane() == Lane.NO_CALL) {
-                    return unclaimed.count() < MOST_UNCLAIMED;
+                    return unclaimed.count() < MAX_UNCLAIMED;
                 }
                 // The look-up of an outflow has no workflow, so a slow Temporal does not delay it.
                 return bucket.hasRoom()
                         && (queue.isOfOutflows()
-                                ? outflowLookUps < MOST_OUTFLOW_LOOK_UPS
-                                : unclaimed.leaveRoom(bucket));
+                                ? outflowLookUps < MAX_LOOK_UPS_IN_FLIGHT
+                                : unclaimed.allowAnother(bucket));
             }
 
-            void choose(DSLContext sql) {
+            void selectWork(DSLContext sql) {
                 Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
                 for (List<WorkQueue> queues = admissible(); !queues.isEmpty(); queues = admissible()) {
-                    WorkQueue queue = provider.turns.next(queues);
-                    Deque<Work> page = pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(page(sql, unread)));
+                    WorkQueue queue = provider.roundRobin.next(queues);
+                    Deque<Work> page = pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readPage(sql, unread)));
                     if (!page.isEmpty()) {
-                        take(page.remove());
+                        add(page.remove());
                     }
                     if (page.isEmpty()) {
                         waiting.remove(queue);
@@ -377,7 +377,7 @@ public final class Admissions {
                 }
             }
 
-            private void take(Work work) {
+            private void add(Work work) {
                 admitted.add(work);
                 bucket = bucket.minus(work.permits().count());
                 switch (work) {
@@ -387,14 +387,14 @@ public final class Admissions {
             }
 
             /** Reads more entries than this round can admit. So if the round takes them all, the queue has no more due work. */
-            private List<Work> page(DSLContext sql, WorkQueue queue) {
-                double room = queue.lane() == Lane.NO_CALL ? MOST_UNCLAIMED : bucket.permits() + 1;
-                int size = (int) Math.min(room, MOST_UNCLAIMED) + 1;
-                return queue.isOfOutflows() ? lookUps(sql, queue, size) : refunds(sql, queue, size);
+            private List<Work> readPage(DSLContext sql, WorkQueue queue) {
+                double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
+                int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
+                return queue.isOfOutflows() ? readDueLookUps(sql, queue, size) : lockDueRefunds(sql, queue, size);
             }
         }
 
-        private List<Work> refunds(DSLContext sql, WorkQueue queue, int size) {
+        private List<Work> lockDueRefunds(DSLContext sql, WorkQueue queue, int size) {
             return sql.select(
                             REFUND_JOBS.ID,
                             REFUND_JOBS.SCOPE,
@@ -408,7 +408,7 @@ public final class Admissions {
                             REFUND_JOBS.UPLOADED_AT,
                             HAS_EARLIER_REFUNDS)
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
-                    .where(queue.refunds(), REFUND_JOBS.DUE_AT.le(dueBy(queue)))
+                    .where(queue.refunds(), REFUND_JOBS.DUE_AT.le(dueCutoff(queue)))
                     .orderBy(REFUND_JOBS.DUE_AT)
                     .limit(size)
                     .forUpdate()
@@ -438,9 +438,9 @@ public final class Admissions {
          * The newest first in one round and the oldest in the next. So the look-ups for a large settlement file do not delay
          * the one for a new webhook, and a stream of webhooks does not starve the file's.
          */
-        private List<Work> lookUps(DSLContext sql, WorkQueue queue, int size) {
-            provider.takesNewestOutflows = !provider.takesNewestOutflows;
-            SortOrder order = provider.takesNewestOutflows ? SortOrder.DESC : SortOrder.ASC;
+        private List<Work> readDueLookUps(DSLContext sql, WorkQueue queue, int size) {
+            provider.newestLookUpsFirst = !provider.newestLookUpsFirst;
+            SortOrder order = provider.newestLookUpsFirst ? SortOrder.DESC : SortOrder.ASC;
             List<String> busy = List.copyOf(provider.subjectsInFlight);
             Field<String> slash = DSL.inline("/");
             var outflows = DSL.select(OUTFLOWS.ID, OUTFLOWS.SCOPE, OUTFLOWS.PAYMENT_ID, OUTFLOWS.NEXT_LOOK_UP_AT)
@@ -480,12 +480,12 @@ public final class Admissions {
                 REFUND_JOBS.ATTEMPT.eq(refund.attempt())));
     }
 
-    /** Reports that an admitted look-up has ended. The provider's other look-ups wait for {@code rest}, which may be zero. */
-    public void lookedUp(LookUp lookUp, Duration rest) {
-        Provider provider =
+    /** Reports that an admitted look-up has ended. The provider's other look-ups wait for {@code pause}, which may be zero. */
+    public void lookedUp(LookUp lookUp, Duration pause) {
+        ProviderState provider =
                 Objects.requireNonNull(providers.get(lookUp.permits().provider()));
-        if (rest.isPositive()) {
-            provider.outflowsRestUntil = System.nanoTime() + rest.toNanos();
+        if (pause.isPositive()) {
+            provider.lookUpsPausedUntilNanos = System.nanoTime() + pause.toNanos();
         }
         provider.subjectsInFlight.remove(lookUp.subject());
     }
@@ -497,14 +497,14 @@ public final class Admissions {
      * @return the permits, which the caller gives back if its transaction does not commit; null if the refund must queue
      */
     public @Nullable Permits admitAtOnce(RefundJobsRecord row, boolean hasEarlierRefunds) {
-        Provider provider = providers.get(row.getProvider());
+        ProviderState provider = providers.get(row.getProvider());
         if (closed || provider == null || !provider.account.account().equals(row.getProviderAccount())) {
             return null;
         }
         var permits = new Permits(
                 row.getProvider(),
                 SendRules.expectedRequests(provider.account.contract(), hasEarlierRefunds, Duration.ZERO));
-        if (provider.placesAtOnce.getAndDecrement() <= 0 || !balances.tryToTake(permits)) {
+        if (provider.slotsToSkipQueue.getAndDecrement() <= 0 || !balances.tryToTake(permits)) {
             return null;
         }
         row.setLane(Lane.ADMITTED.word());

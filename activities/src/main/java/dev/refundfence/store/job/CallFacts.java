@@ -58,7 +58,7 @@ final class CallFacts {
                         Holds.lacksApproval(refund),
                         history.isCancelRequested(),
                         row.getApprovalRequired() || history.wasInReview() || row.getClearedEpoch() > 0,
-                        history.wasInReview() ? overruled(refund) : Set.of(),
+                        history.wasInReview() ? overruledStopReasons(refund) : Set.of(),
                         facts.isRefusalUnexplained() && history.lastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
                         isSend && facts.trust().repeatsSince() != null ? refund.payment.allBooks() : refund.books(),
@@ -75,7 +75,7 @@ final class CallFacts {
      * The causes of the reviews that operators answered with a send. Such a send overrules no cause that they were not shown, and a stop
      * from before a correction of the payment's id has shown them another payment.
      */
-    private static Set<StopReason> overruled(LockedRefund refund) {
+    private static Set<StopReason> overruledStopReasons(LockedRefund refund) {
         Instant correctedAt = refund.payment.row.getIdCorrectedAt();
         return refund.sql
                 .selectDistinct(REFUND_ATTEMPTS.STOP_REASON)

@@ -38,11 +38,11 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
 
     Stored store(DSLContext sql, CallResult result) {
-        return storeUsual(sql, result) ? Stored.IN_TIME : store(LockedRefund.lock(sql, result.key()), result);
+        return storeSuccessfulSend(sql, result) ? Stored.IN_TIME : store(LockedRefund.lock(sql, result.key()), result);
     }
 
     /** The holder's own success needs one statement. Its claim gets the outcome when it ends. */
-    private static boolean storeUsual(DSLContext sql, CallResult result) {
+    private static boolean storeSuccessfulSend(DSLContext sql, CallResult result) {
         Reply reply = result.reply();
         boolean stored = result.kind() == NextAction.SEND
                 && result.outcome() instanceof ProviderOutcome.Succeeded
@@ -56,12 +56,12 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return stored;
     }
 
-    private Stored store(@Nullable LockedRefund refund, CallResult heard) {
+    private Stored store(@Nullable LockedRefund refund, CallResult received) {
         if (refund == null) {
-            LOG.error("the database has lost refund {}, whose call ended as {}", heard.key(), heard.outcome());
+            LOG.error("the database has lost refund {}, whose call ended as {}", received.key(), received.outcome());
             return Stored.NO_REFUND;
         }
-        CallResult result = underOneId(refund, heard);
+        CallResult result = withFirstRefundId(refund, received);
         ProviderOutcome outcome = result.outcome();
         ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
         // By claim id, because after lost commits another claim may have the same attempt number.
@@ -82,7 +82,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         }
         boolean late = !result.fence().equals(refund.holder());
         if (result.reply() != null) {
-            observe(refund, result, result.reply(), late);
+            storeAndApplyReply(refund, result, result.reply(), late);
         }
         // What was booked meanwhile may turn out not to be our send.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
@@ -117,7 +117,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /** Without keys, a late reply and the difference can both show our one send, under the provider's id and under a local one. The first name stays. */
-    private CallResult underOneId(LockedRefund refund, CallResult result) {
+    private CallResult withFirstRefundId(LockedRefund refund, CallResult result) {
         ProviderContract contract = contracts.apply(refund.row.getProvider());
         if (contract == null
                 || !contract.goesByDifference()
@@ -146,7 +146,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /** Appends the call's reply to the evidence log, as a proof unless its origin is a hint. Returns its id. */
-    private static long log(DSLContext sql, Origin origin, ObservationLog.About about, CallResult result) {
+    private static long appendReply(DSLContext sql, Origin origin, ObservationLog.About about, CallResult result) {
         String key = ObservationLog.replyKey(
                 origin.source().word(), result.fence().claimId().toString());
         return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
@@ -155,20 +155,20 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     /** Stores the reply for a refund that the database has lost, as a hint about its payment. Returns the observation's id. */
     static long storeOrphan(DSLContext sql, String account, CallOrder order, CallResult result) {
         var origin = new Origin(order.provider(), account, source(result), Origin.Grade.HINT, true);
-        ReportedRefund told = ReportedRefund.of(result.outcome(), order.amount());
-        if (told != null) {
+        ReportedRefund reported = ReportedRefund.of(result.outcome(), order.amount());
+        if (reported != null) {
             var placed = new ReportedRefund(
-                    told.providerRefundId(), List.of(order.providerPaymentId()), told.amount(), told.status());
+                    reported.providerRefundId(), List.of(order.providerPaymentId()), reported.amount(), reported.status());
             EvidenceRule.count(sql, null, placed, origin, result.outcome());
         }
-        return log(
+        return appendReply(
                 sql,
                 origin,
                 new ObservationLog.About(null, null, order.providerKey().value(), null),
                 result);
     }
 
-    private void observe(LockedRefund refund, CallResult result, Reply reply, boolean late) {
+    private void storeAndApplyReply(LockedRefund refund, CallResult result, Reply reply, boolean late) {
         RefundJobsRecord row = refund.row;
         long attempt = result.fence().attempt().number();
         ProviderContract contract = contracts.apply(row.getProvider());
@@ -176,7 +176,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 source(result),
                 late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
                 contract == null || contract.isFailureFinal());
-        long id = log(
+        long id = appendReply(
                 refund.sql, origin, new ObservationLog.About(row.getId(), attempt, row.getProviderKey(), null), result);
         Transactions.reportAfterCommit(
                 refund.sql, new MetricEvent.Observed(origin.source().word(), true));

@@ -31,7 +31,7 @@ public final class Claims {
     /** How long a due refund waits for an instance with its merchant account. Then any instance claims it, so that its time limits run. */
     static final Duration WAIT_FOR_ITS_ACCOUNT = Duration.ofHours(1);
 
-    private static final Duration AFTER_AN_UNUSED_ADMISSION = Duration.ofSeconds(1);
+    private static final Duration DELAY_AFTER_UNUSED_ADMISSION = Duration.ofSeconds(1);
 
     private final Transactions transactions;
     private final Holder holder;
@@ -67,9 +67,9 @@ public final class Claims {
             if (claimId.toString().equals(refund.row.getClaimId())) {
                 return TransactionResult.rollBack(claimed(refund));
             }
-            boolean isItsTurn = admissions == null
+            boolean hasAdmission = admissions == null
                     || (refund.isAdmitted() && refund.row.getWakeAt().isAfter(refund.now()) && !admissions.isClosed());
-            return claim(refund, claimId, isItsTurn);
+            return claim(refund, claimId, hasAdmission);
         });
         transactions.report(new MetricEvent.ClaimRequested(answer));
         if (admissions != null && answer.fence() == null && answer.permits() != null) {
@@ -78,7 +78,7 @@ public final class Claims {
         return answer;
     }
 
-    private TransactionResult<ClaimAnswer> claim(LockedRefund refund, UUID claimId, boolean isItsTurn) {
+    private TransactionResult<ClaimAnswer> claim(LockedRefund refund, UUID claimId, boolean hasAdmission) {
         if (isForAnotherAccount(refund)) {
             // The admission is left to expire. The dispatcher then replaces the run, and the new run may get a worker
             // that has the refund's merchant account.
@@ -88,14 +88,14 @@ public final class Claims {
         boolean wasAdmitted = refund.isAdmitted();
         refund.answerWakeUp();
         boolean changed = CancelRule.carryOut(refund) || Holds.update(refund);
-        ClaimAnswer refusal = refusal(refund, claimId, isItsTurn);
+        ClaimAnswer refusal = refusal(refund, claimId, hasAdmission);
         if (refusal == null) {
-            return TransactionResult.commit(take(refund, claimId));
+            return TransactionResult.commit(grant(refund, claimId));
         }
         if (wasAdmitted && refusal.result() == Result.QUEUED) {
             // The admission has expired, or this instance is stopping. Without a delay, every round would hand the
             // refund to this same worker again.
-            refund.row.setWakeAt(refund.now().plus(AFTER_AN_UNUSED_ADMISSION));
+            refund.row.setWakeAt(refund.now().plus(DELAY_AFTER_UNUSED_ADMISSION));
         }
         return changed || refund.updateQueue()
                 ? TransactionResult.commit(refusal)
@@ -103,7 +103,7 @@ public final class Claims {
     }
 
     /** What a claim checks in the refund and at its provider, in order. Null if nothing stops the claim. */
-    private static @Nullable ClaimAnswer refusal(LockedRefund refund, UUID claimId, boolean isItsTurn) {
+    private static @Nullable ClaimAnswer refusal(LockedRefund refund, UUID claimId, boolean hasAdmission) {
         RefundStatus status = refund.status();
         RefundHistory history = refund.history();
         if (history.claims().stream().anyMatch(claim -> claim.claimId().equals(claimId.toString()))) {
@@ -121,10 +121,10 @@ public final class Claims {
         if (history.lockOutLeft().isPositive() && !EvidenceRule.hasUnreadProof(refund)) {
             return refused(Result.PAUSED, refund, status.withReason("paused: " + StopReason.LOCKED_OUT.word()));
         }
-        if (history.pause() != null && action(refund) == NextAction.SEND) {
+        if (history.pause() != null && nextAction(refund) == NextAction.SEND) {
             return refused(Result.PAUSED, refund, status.withReason("paused: " + history.pause()));
         }
-        return isItsTurn ? null : refused(Result.QUEUED, refund, status);
+        return hasAdmission ? null : refused(Result.QUEUED, refund, status);
     }
 
     private static ClaimAnswer refused(Result result, LockedRefund refund, RefundStatus status) {
@@ -147,11 +147,11 @@ public final class Claims {
     }
 
     // A takeover always looks up: the previous holder may have sent the refund before it died.
-    private static NextAction action(LockedRefund refund) {
+    private static NextAction nextAction(LockedRefund refund) {
         return refund.state() == RefundState.READY ? NextAction.of(refund.row.getNextAction()) : NextAction.RECONCILE;
     }
 
-    private ClaimAnswer take(LockedRefund refund, UUID claimId) {
+    private ClaimAnswer grant(LockedRefund refund, UUID claimId) {
         RefundJobsRecord row = refund.row;
         boolean takeover = refund.holder() != null;
         if (takeover) {
@@ -159,10 +159,10 @@ public final class Claims {
             refund.endClaim(Cause.TAKEN_OVER.word());
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.TakenOver());
         }
-        if (action(refund) == NextAction.SEND) {
+        if (nextAction(refund) == NextAction.SEND) {
             KeyRenewal.renewIfUsedUp(refund);
         }
-        row.setNextAction(action(refund).word());
+        row.setNextAction(nextAction(refund).word());
         row.setWakeAt(null);
         row.setAttempt(row.getAttempt() + 1);
         row.setClaimId(claimId.toString());

@@ -48,7 +48,7 @@ public final class EvidenceRule {
 
     /** Applies an observation that this transaction has stored or matched. */
     public static void arrived(LockedRefund refund, Observation observation) {
-        if (!matters(refund, observation)) {
+        if (!canAffectOutcome(refund, observation)) {
             return;
         }
         markUnread(refund, observation);
@@ -61,7 +61,7 @@ public final class EvidenceRule {
 
     /** Makes a look-up due for an open refund that no claim holds. That ends its review, unless the next claim finds the same cause. */
     public static void judgeAgain(LockedRefund refund, String why) {
-        makeDue(refund);
+        makeReconcileDue(refund);
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             refund.row.setPendingReason(why);
             Transitions.apply(refund, Cause.REOPENED, Transitions.SYSTEM_ACTOR, "reconcile: " + why);
@@ -79,24 +79,24 @@ public final class EvidenceRule {
     public static LockedOutflow count(
             DSLContext sql,
             @Nullable LockedRefund refund,
-            ReportedRefund told,
+            ReportedRefund reported,
             Origin origin,
             ProviderOutcome outcome) {
         if (refund == null) {
-            LockedPayment.lock(sql, origin.provider(), origin.account(), told.providerPaymentIds());
+            LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds());
         }
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, told.providerRefundId());
-        boolean refusedAndPaid = refund != null && isRefusedAndPaid(refund, outflow, told, outcome);
-        outflow.learn(told, origin, refund == null ? null : refund.row);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
+        boolean refusedAndPaid = refund != null && isRefusedAndPaid(refund, outflow, reported, outcome);
+        outflow.learn(reported, origin, refund == null ? null : refund.row);
         save(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
-        if (refund != null && origin.source().isRefutable() && told.status() == ReportedRefund.Status.FAILED) {
-            doubtBooking(refund, told.providerRefundId(), origin);
+        if (refund != null && origin.source().isRefutable() && reported.status() == ReportedRefund.Status.FAILED) {
+            hintThatBookedRefundFailed(refund, reported.providerRefundId(), origin);
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
             if (refusedAndPaid) {
                 PaymentReads.request(Objects.requireNonNull(refund).payment);
-            } else if (isPaidAfterItsFailure(outflow.row(), told)) {
-                LockedPayment.lock(sql, origin.provider(), origin.account(), told.providerPaymentIds())
+            } else if (isPaidAfterItsFailure(outflow.row(), reported)) {
+                LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds())
                         .forEach(PaymentReads::request);
             }
         }
@@ -108,15 +108,15 @@ public final class EvidenceRule {
      * a failure is a refusal and not a return, so the two contradict each other whatever their dates are.
      */
     private static boolean isRefusedAndPaid(
-            LockedRefund refund, LockedOutflow before, ReportedRefund told, ProviderOutcome outcome) {
+            LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
         ReportedRefund.Status proven = before.outflow().status().proven();
         if (proven == ReportedRefund.Status.SUCCEEDED) {
             return isRefusal(outcome);
         }
         return proven == ReportedRefund.Status.FAILED
-                && told.status() == ReportedRefund.Status.SUCCEEDED
+                && reported.status() == ReportedRefund.Status.SUCCEEDED
                 && refund.history().observations().stream()
-                        .filter(earlier -> told.providerRefundId().equals(earlier.providerRefundId()))
+                        .filter(earlier -> reported.providerRefundId().equals(earlier.providerRefundId()))
                         .anyMatch(earlier -> isRefusal(earlier.outcome()));
     }
 
@@ -125,15 +125,15 @@ public final class EvidenceRule {
     }
 
     /** Whether a webhook reports a success that the provider dates after the failure which we have booked as final. */
-    private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund told) {
-        return told.status() == ReportedRefund.Status.SUCCEEDED
+    private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund reported) {
+        return reported.status() == ReportedRefund.Status.SUCCEEDED
                 && Outflows.of(row).status().proven() == ReportedRefund.Status.FAILED
-                && told.madeBy() != null
-                && (row.getReversedAt() == null || told.madeBy().isAfter(row.getReversedAt()));
+                && reported.madeBy() != null
+                && (row.getReversedAt() == null || reported.madeBy().isAfter(row.getReversedAt()));
     }
 
     /** A settlement file may list a return under a new id and our key. The outflow that the refund is booked as is then in doubt. */
-    private static void doubtBooking(LockedRefund refund, String returnId, Origin origin) {
+    private static void hintThatBookedRefundFailed(LockedRefund refund, String returnId, Origin origin) {
         String booked = refund.row.getProviderRefundId();
         if (refund.state() == RefundState.SUCCEEDED
                 && booked != null
@@ -146,11 +146,11 @@ public final class EvidenceRule {
 
     /** Counts what a reply or an event says about this refund, where no adapter has described the provider's refund. */
     public static void count(LockedRefund refund, ProviderOutcome outcome, Reply reply, Origin origin) {
-        Money ordered = Jobs.amount(refund.row);
-        ReportedRefund told = ReportedRefund.of(outcome, ordered);
+        Money requested = Jobs.amount(refund.row);
+        ReportedRefund reported = ReportedRefund.of(outcome, requested);
         String id = reply.providerRefundId();
-        if (told != null) {
-            count(refund.sql, refund, told, origin, outcome);
+        if (reported != null) {
+            count(refund.sql, refund, reported, origin, outcome);
         } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
             List<String> payment = List.of(refund.payment.row.getProviderPaymentId());
             for (String candidate : candidates) {
@@ -241,22 +241,22 @@ public final class EvidenceRule {
      * Whether a repeated entry of a list is news: nobody doubts the refund, and the provider has proven nothing, or an end that the entry
      * denies. Or operators have given it another amount since. Reads without a lock.
      */
-    public static boolean isNewsAgain(DSLContext sql, Origin origin, ReportedRefund told) {
-        OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), told.providerRefundId());
+    public static boolean isNewsAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
+        OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());
         if (row == null) {
             return false;
         }
         if (row.getHint() != null) {
             return row.getProven() == null
                     && row.getOverruled()
-                    && told.amount() != null
-                    && !told.amount().equals(Outflows.of(row).amount());
+                    && reported.amount() != null
+                    && !reported.amount().equals(Outflows.of(row).amount());
         }
         ReportedRefund.Status proven = Outflows.of(row).status().proven();
-        return proven == null || (proven != ReportedRefund.Status.PENDING && told.status() != proven);
+        return proven == null || (proven != ReportedRefund.Status.PENDING && reported.status() != proven);
     }
 
-    private static void makeDue(LockedRefund refund) {
+    private static void makeReconcileDue(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         Instant due = hasUnreadProof(refund)
                 ? refund.now()
@@ -272,7 +272,7 @@ public final class EvidenceRule {
     }
 
     /** Whether the observation can affect the outcome of an open refund. */
-    private static boolean matters(LockedRefund refund, Observation observation) {
+    private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
         // Another claim would only end in the same review.
         if (outcome instanceof ProviderOutcome.Mismatch

@@ -76,7 +76,7 @@ public final class FencedWrites {
         WriteAnswer answer;
         try {
             answer = transactions.run(sql -> write(sql, fence, policy));
-        } catch (DuplicateKeyException | PaysAnotherException taken) {
+        } catch (DuplicateKeyException | OutflowOfAnotherRefundException taken) {
             if (taken instanceof DuplicateKeyException key && !key.isOn("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
@@ -90,7 +90,7 @@ public final class FencedWrites {
     }
 
     /** The outflow to be booked pays another refund. Rolls the transaction back. */
-    private static final class PaysAnotherException extends RuntimeException {
+    private static final class OutflowOfAnotherRefundException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -133,11 +133,11 @@ public final class FencedWrites {
 
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        return RefundPolicy.decide(history.facts(), outcome(refund, contract), contract, history.now());
+        return RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
     }
 
     /** All evidence in one outcome, without the hints that their outflows' look-ups have refuted. */
-    private static ProviderOutcome outcome(LockedRefund refund, ProviderContract contract) {
+    private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         List<Observation> observations = history.ofPresentKey();
         if (observations.stream().anyMatch(observation -> !observation.verified())) {
@@ -171,14 +171,14 @@ public final class FencedWrites {
         boolean causedByEvidence =
                 history.unread().values().stream().anyMatch(claim.call().claimedAt()::isAfter);
         Duration interval = causedByEvidence ? contract.timeLimits().polling().getFirst() : Duration.ZERO;
-        return nextCall(refund, interval);
+        return earliestNextCall(refund, interval);
     }
 
     /**
      * The earliest time for the next call: after {@code wait} and the provider's Retry-After. If a proof made this
      * claim run early, the wait that it skipped still applies.
      */
-    private static Instant nextCall(LockedRefund refund, Duration wait) {
+    private static Instant earliestNextCall(LockedRefund refund, Duration wait) {
         Duration skipped = EvidenceRule.hasUnreadProof(refund)
                 ? DatabaseClock.between(refund.now(), refund.row.original(REFUND_JOBS.NOT_BEFORE))
                 : Duration.ZERO;
@@ -188,15 +188,15 @@ public final class FencedWrites {
 
     private String apply(LockedRefund refund, Decision decision, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
-        countUnbooked(refund, decision, contract);
+        applyUnbookedReplies(refund, decision, contract);
 
         switch (decision) {
             case Decision.Complete(String providerRefundId) -> complete(refund, providerRefundId, contract);
             case Decision.Reschedule(NextAction next, Duration after, Decision.Why why) -> {
                 row.setNextAction(next.word());
-                row.setNextRunAt(nextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
-                explain(row, why);
-                noteWait(refund);
+                row.setNextRunAt(earliestNextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
+                setPendingReason(row, why);
+                updateWait(refund);
                 Transitions.apply(refund, Cause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
@@ -208,7 +208,7 @@ public final class FencedWrites {
                 boolean lacksFunds = reason == ReviewReason.INSUFFICIENT_BALANCE;
                 Waits.set(
                         row, Waits.cause(reason), lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
-                explain(row, why);
+                setPendingReason(row, why);
                 Transitions.apply(refund, Cause.REVIEW, worker, why.text());
             }
         }
@@ -216,7 +216,7 @@ public final class FencedWrites {
     }
 
     /** A wait for a top-up begins with the send, so that a top-up also releases a refund whose answer was still on its way. */
-    private static void noteWait(LockedRefund refund) {
+    private static void updateWait(LockedRefund refund) {
         if (!(refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending)) {
             Waits.afterClaim(refund);
         } else if (pending.awaitsFunds()) {
@@ -251,7 +251,7 @@ public final class FencedWrites {
         boolean mayBeOld = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
         if (!outflow.learn(
                 paid, mayBeOld ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin, row)) {
-            throw new PaysAnotherException();
+            throw new OutflowOfAnotherRefundException();
         }
         if (mayBeReplayed) {
             outflow.askAgain(origin);
@@ -269,28 +269,28 @@ public final class FencedWrites {
     }
 
     /** Counts the replies that were left to this write, and that it does not book. */
-    private static void countUnbooked(LockedRefund refund, Decision decision, ProviderContract contract) {
+    private static void applyUnbookedReplies(LockedRefund refund, Decision decision, ProviderContract contract) {
         for (Observation reply : refund.history().observations()) {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
                 // An earlier claim's reply has had its turn to contradict a failure.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
-                count(
+                applyToOutflow(
                         refund,
                         reply.outcome(),
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
         // The policy has judged that no later send can revive it.
-        if (decision instanceof Decision.Fail && outcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
-            count(refund, failed, origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal()));
+        if (decision instanceof Decision.Fail && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
+            applyToOutflow(refund, failed, origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal()));
         }
     }
 
-    private static void count(LockedRefund refund, ProviderOutcome outcome, Origin origin) {
-        ReportedRefund told = Objects.requireNonNull(ReportedRefund.of(outcome, Jobs.amount(refund.row)));
-        EvidenceRule.count(refund.sql, refund, told, origin, outcome);
+    private static void applyToOutflow(LockedRefund refund, ProviderOutcome outcome, Origin origin) {
+        ReportedRefund reported = Objects.requireNonNull(ReportedRefund.of(outcome, Jobs.amount(refund.row)));
+        EvidenceRule.count(refund.sql, refund, reported, origin, outcome);
     }
 
     private static Origin origin(LockedRefund refund, Origin.Grade grade, boolean failureIsFinal) {
@@ -304,7 +304,7 @@ public final class FencedWrites {
                 code.equals(Cause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, FAILURE_CODE_LENGTH);
     }
 
-    private static void explain(RefundJobsRecord row, Decision.Why why) {
+    private static void setPendingReason(RefundJobsRecord row, Decision.Why why) {
         row.setPendingReason(Bounded.text(why.text(), PENDING_REASON_LENGTH));
         if (why.providerRefundId() != null) {
             row.setProviderRefundId(why.providerRefundId());

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Holds {
 
     private final Transactions transactions;
-    private final WaitingRefunds.Scan held =
+    private final WaitingRefunds.Scan heldRefunds =
             new WaitingRefunds.Scan(group -> group.waitsFor().startsWith(WaitingRefunds.HELD));
 
     public Holds(Transactions transactions) {
@@ -75,7 +75,7 @@ public final class Holds {
     public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
         row.setApprovalRequired(true);
         row.setRequestedBy(requestedBy);
-        set(row, Hold.APPROVAL, row.getCreatedAt());
+        setHold(row, Hold.APPROVAL, row.getCreatedAt());
         // Whatever needs a person has a workflow, so that it shows in Temporal's UI.
         row.setLane(Lane.NO_CALL.word());
         row.setWakeAt(row.getCreatedAt());
@@ -116,7 +116,7 @@ public final class Holds {
         if (refund.state() != RefundState.READY) {
             return false;
         }
-        Hold hold = hold(refund);
+        Hold hold = requiredHold(refund);
         if (hold == Hold.APPROVAL) {
             proposeSend(refund.payment, row);
         }
@@ -128,19 +128,19 @@ public final class Holds {
             row.setPendingReason(null);
             row.setNextRunAt(refund.now().plus(DatabaseClock.between(refund.now(), row.getNotBefore())));
         } else {
-            set(row, hold, refund.now());
+            setHold(row, hold, refund.now());
         }
         refund.update();
         return true;
     }
 
-    private static void set(RefundJobsRecord row, Hold hold, Instant now) {
+    private static void setHold(RefundJobsRecord row, Hold hold, Instant now) {
         Waits.set(row, Waits.cause(hold), hold == Hold.APPROVAL ? row.getCreatedAt() : now);
         row.setPendingReason(hold.text());
         row.setNextRunAt(null);
     }
 
-    private static @Nullable Hold hold(LockedRefund refund) {
+    private static @Nullable Hold requiredHold(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (NextAction.of(row.getNextAction()) != NextAction.SEND) {
             return null;
@@ -185,7 +185,7 @@ public final class Holds {
         Condition isLeftOver = DSL.or(
                 isForGap.andNot(LostCommits.hasWebhookGap(REFUND_JOBS.PROVIDER)),
                 LostCommits.IS_IN_DOUBT.andNot(isForGap));
-        return transactions.read(sql -> held.next(sql, isLeftOver, limit)).stream()
+        return transactions.read(sql -> heldRefunds.next(sql, isLeftOver, limit)).stream()
                 .filter(id -> transactions.write(sql -> update(LockedRefund.lock(sql, id))))
                 .toList();
     }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class LockedRefund {
 
     // The derived table finds the refund without a lock. The joins then lock the payment first, and the refund second.
-    private static final String LOCK =
+    private static final String LOCK_SQL =
             "SELECT STRAIGHT_JOIN " + LockedPayment.COLUMNS + ", " + PlainSql.columns(REFUND_JOBS)
                     + " FROM (SELECT id, scope, payment_id FROM refund_jobs WHERE %s LIMIT 1) found"
                     + " JOIN payments ON payments.scope = found.scope AND payments.payment_id = found.payment_id"
@@ -54,7 +54,7 @@ public final class LockedRefund {
 
     private @Nullable RefundHistory history;
 
-    private boolean isOfItsWorkflow;
+    private boolean isLockedByItsWorkflow;
 
     private LockedRefund(LockedPayment payment, RefundJobsRecord row) {
         this.sql = payment.sql;
@@ -85,7 +85,7 @@ public final class LockedRefund {
     static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
         LockedRefund refund = lock(sql, "id = ?", List.of(fence.jobId()), fence);
         if (refund != null) {
-            refund.isOfItsWorkflow = true;
+            refund.isLockedByItsWorkflow = true;
         }
         return refund;
     }
@@ -97,21 +97,21 @@ public final class LockedRefund {
 
     // Reads no other table: a join would miss what was committed there while this statement waited for the lock.
     private static @Nullable LockedRefund lock(
-            DSLContext sql, String where, List<Object> named, @Nullable Fence fence) {
+            DSLContext sql, String where, List<Object> keyValues, @Nullable Fence fence) {
         if (!LockedPayment.takeFirstLock(sql)) {
             PlainSql.query(
                     sql,
                     "SELECT scope, payment_id FROM refund_jobs WHERE " + where,
                     found -> LockedPayment.lockExisting(sql, found.getString(1), found.getString(2)),
-                    named.toArray());
+                    keyValues.toArray());
         }
-        List<Object> values = new ArrayList<>(named);
+        List<Object> values = new ArrayList<>(keyValues);
         if (fence != null) {
             Collections.addAll(values, fence.attempt().number(), fence.claimId().toString());
         }
         LockedRefund refund = PlainSql.query(
                 sql,
-                LOCK.formatted(where, fence == null ? "" : " WHERE attempt = ? AND claim_id = ?"),
+                LOCK_SQL.formatted(where, fence == null ? "" : " WHERE attempt = ? AND claim_id = ?"),
                 rows -> {
                     LockedPayment payment = LockedPayment.of(sql, rows);
                     return new LockedRefund(
@@ -194,7 +194,7 @@ public final class LockedRefund {
 
     /** Ends its admission, or its wait to be woken, because its workflow is reading the row. An update must follow. */
     void answerWakeUp() {
-        isOfItsWorkflow = true;
+        isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
         // If the refund is claimed, the claim may belong to a run that this one has replaced. Nothing else would tell
         // this run that the old one has closed the refund, so it is woken when that lease ends.
@@ -222,7 +222,7 @@ public final class LockedRefund {
         }
         row.setLane(Lane.next(this).word());
         if (Jobs.dueAt(row) == null) {
-            if (!isOfItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.WAITS_FOR))) {
+            if (!isLockedByItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.WAITS_FOR))) {
                 row.setWakeAt(now());
             }
         } else if (holder() == null) {

@@ -114,7 +114,7 @@ public record LostCommits(
             keys = new DatabaseTrust.LostKeys(
                     lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
         }
-        boolean mayRepeat = job.getCreatedAt().isBefore(doubtUntil) && !isOld(job);
+        boolean mayRepeat = job.getCreatedAt().isBefore(doubtUntil) && !wasAcceptedBeforeLoss(job);
         return new DatabaseTrust(
                 check,
                 epoch > closedEpoch,
@@ -134,7 +134,7 @@ public record LostCommits(
         if (!isOfOldBatch && !job.getCreatedAt().isBefore(doubtUntil)) {
             return null;
         }
-        return new Doubt(lostFrom, lostUntil, (isOld(job) || mayHaveUsedAnotherId()) && !job.getCancelRequested());
+        return new Doubt(lostFrom, lostUntil, (wasAcceptedBeforeLoss(job) || mayHaveUsedAnotherId()) && !job.getCancelRequested());
     }
 
     // Example: a lost send has paid pi_12, and the caller then corrects the id to pi_21. No look-up there finds it.
@@ -142,7 +142,7 @@ public record LostCommits(
         return idCorrectedAt != null && (lostFrom == null || idCorrectedAt.isAfter(lostFrom));
     }
 
-    private boolean isOld(RefundJobsRecord job) {
+    private boolean wasAcceptedBeforeLoss(RefundJobsRecord job) {
         return job.getCreatedAt().isBefore(oldBefore);
     }
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LowBalances {
 
-    private static final List<String> CAUSES =
+    private static final List<String> LOW_BALANCE_WAITS =
             List.of(WaitingRefunds.TOP_UP, Waits.cause(ReviewReason.INSUFFICIENT_BALANCE));
 
     // A refund with a waiting proposal stays in review, because the proposal may end it or pay it in another way.
@@ -57,7 +57,7 @@ public final class LowBalances {
     private static final Field<String> RELEASED_BY = DSL.field(DSL.select(PROVIDER_CONTROLS.TOPPED_UP_BY)
             .from(PROVIDER_CONTROLS)
             .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
-            .and(REFUND_JOBS.WAITS_FOR.in(CAUSES))
+            .and(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
             .and(REFUND_JOBS.WAITING_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
             .and(IS_REFUSED.or(IS_QUEUED_AND_UNPOLLED)));
 
@@ -95,7 +95,7 @@ public final class LowBalances {
                         DSL.sum(REFUND_JOBS.AMOUNT_MINOR),
                         DSL.min(REFUND_JOBS.WAITING_SINCE))
                 .from(WaitingRefunds.rows(refunds))
-                .where(REFUND_JOBS.WAITS_FOR.in(CAUSES))
+                .where(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
                 .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .fetch(row -> new LowBalance(
@@ -108,7 +108,7 @@ public final class LowBalances {
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .leftJoin(PROVIDER_CONTROLS)
                 .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
-                .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.in(CAUSES))
+                .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.in(LOW_BALANCE_WAITS))
                 .and(REFUND_JOBS.WAITING_SINCE.gt(since))
                 .and(PROVIDER_CONTROLS
                         .TOPPED_UP_AT
@@ -119,7 +119,7 @@ public final class LowBalances {
     }
 
     private static boolean waitsForTopUp(WaitingRefunds.Group group) {
-        return CAUSES.contains(group.waitsFor());
+        return LOW_BALANCE_WAITS.contains(group.waitsFor());
     }
 
     /**

@@ -111,7 +111,7 @@ public record RefundHistory(
             boolean endedInReview) {
 
         /** Until its claim ends, the outcome of a successful send is only in its reply. {@code reply}: null if there is none. */
-        Claim answered(@Nullable String reply) {
+        Claim withOutcomeOfReply(@Nullable String reply) {
             return reply == null || call.outcome() != null || call.calledAt() == null
                     ? this
                     : new Claim(
@@ -132,7 +132,7 @@ public record RefundHistory(
         List<Object> values = new ArrayList<>(witnesses.values());
         long batchId = Objects.requireNonNullElse(job.getBatchId(), 0L);
         values.addAll(List.of(id, id, job.getAmountMinor(), batchId, id, id, id, job.getScope(), job.getPaymentId()));
-        RefundHistory history = PlainSql.query(sql, QUERY, rows -> of(rows, witnesses, job), values.toArray());
+        RefundHistory history = PlainSql.query(sql, QUERY, rows -> fromRows(rows, witnesses, job), values.toArray());
         if (history == null) {
             throw new IllegalStateException(
                     "the payment of refund " + Jobs.key(job) + " is missing: run ./refunds verify");
@@ -141,7 +141,7 @@ public record RefundHistory(
         return history;
     }
 
-    private static RefundHistory of(ResultSet rows, Witnesses witnesses, RefundJobsRecord job) throws SQLException {
+    private static RefundHistory fromRows(ResultSet rows, Witnesses witnesses, RefundJobsRecord job) throws SQLException {
         RefundHistory history = new RefundHistory(
                 job,
                 rows.getTimestamp("db_now").toInstant(),
@@ -176,7 +176,7 @@ public record RefundHistory(
             }
         } while (rows.next());
         history.claims.replaceAll(
-                claim -> claim.answered(replies.get(ObservationLog.replyKey("send", claim.claimId()))));
+                claim -> claim.withOutcomeOfReply(replies.get(ObservationLog.replyKey("send", claim.claimId()))));
         history.claims.sort(Comparator.comparing(claim -> claim.call().attempt()));
         return history;
     }

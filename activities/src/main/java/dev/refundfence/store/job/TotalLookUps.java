@@ -26,7 +26,7 @@ final class TotalLookUps {
 
     private TotalLookUps() {}
 
-    private static Stream<ProviderOutcome.Pending> pending(RefundHistory history, String kind) {
+    private static Stream<ProviderOutcome.Pending> pendingReplies(RefundHistory history, String kind) {
         return history.observations().stream()
                 .filter(observation -> observation.kind().equals(kind) && observation.attempt() != null)
                 .map(Observation::outcome)
@@ -54,13 +54,13 @@ final class TotalLookUps {
                 stored != null && isOnlyRefunder(refund, stored, contract.account(), books));
         String localId = ShownRefund.localId(refund.order().providerKey());
         ProviderOutcome outcome = stored == null
-                ? withoutSend(refund, total, books)
-                : DifferenceRules.judge(send(refund, stored, contract, localId), read);
+                ? outcomeWithoutRecordedSend(refund, total, books)
+                : DifferenceRules.judge(describeSend(refund, stored, contract, localId), read);
         refund.claim.setRefundedMinor(total.minor());
         refund.claim.setPaymentRead(total.evidence());
         refund.update();
         // What operators would book it as.
-        String likely = send != null && outcome.equals(DifferenceRules.UNCLEAR)
+        String likelyRefundId = send != null && outcome.equals(DifferenceRules.UNCLEAR)
                 ? Objects.requireNonNullElse(read.idOf(row.getAmountMinor(), localId), localId)
                 : null;
         return new CallResult(
@@ -68,7 +68,7 @@ final class TotalLookUps {
                 Objects.requireNonNull(refund.holder()),
                 NextAction.RECONCILE,
                 outcome,
-                new Reply("total", null, total.evidence(), likely, null));
+                new Reply("total", null, total.evidence(), likelyRefundId, null));
     }
 
     /**
@@ -88,20 +88,20 @@ final class TotalLookUps {
                         == null;
     }
 
-    private static DifferenceRules.Send send(
+    private static DifferenceRules.Send describeSend(
             LockedRefund refund, RefundAttemptsRecord call, ProviderContract contract, String localId) {
         Instant shownBy = Objects.requireNonNull(call.getCalledAt()).plus(contract.sendShowsWithin());
         return new DifferenceRules.Send(
                 Objects.requireNonNull(call.getRefundedMinor(), "a send begins only with its baseline"),
                 refund.row.getAmountMinor(),
-                pending(refund.history(), "send").findFirst().orElse(null),
-                pending(refund.history(), "lookup").findAny().isPresent(),
+                pendingReplies(refund.history(), "send").findFirst().orElse(null),
+                pendingReplies(refund.history(), "lookup").findAny().isPresent(),
                 refund.history().claims().getLast().call().claimedAt().isAfter(shownBy),
                 localId);
     }
 
     /** A send that a failover has lost left no baseline. It counts as a refund made outside, which may have paid this debt. */
-    private static ProviderOutcome withoutSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
+    private static ProviderOutcome outcomeWithoutRecordedSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
         if (refund.facts().trust().mayHaveLostSend()) {
             if (total.pending() || total.minor() != DifferenceRules.booked(books)) {
                 return new ProviderOutcome.Unknown("the payment's total is not that of our records");

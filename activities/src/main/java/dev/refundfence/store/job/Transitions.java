@@ -39,7 +39,7 @@ public final class Transitions {
 
     // A transition with one of these causes is its own witness, which saves the two statements of a heartbeat. Any
     // other, such as a cancel, may forbid a send. So it raises the heartbeat, which every send checks (Witnesses).
-    private static final Set<Cause> USUAL_CAUSES =
+    private static final Set<Cause> SELF_WITNESSED_CAUSES =
             Set.of(Cause.ACCEPTED, Cause.CLAIMED, Cause.RESCHEDULED, Cause.COMPLETED);
 
     private Transitions() {}
@@ -51,13 +51,13 @@ public final class Transitions {
         if (row.getWaitsFor() == null) {
             Waits.end(row);
         }
-        enter(row, transition.to(), row.getCreatedAt());
+        setStateColumns(row, transition.to(), row.getCreatedAt());
         row.setRefused(cause == Cause.REFUSED);
         List<@Nullable Object> values = new ArrayList<>();
         String text = "INSERT INTO refund_jobs" + PlainSql.assignments(values, row);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getScope());
-        record(sql, row, transition, actor, row.getFailureCode());
+        appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
             // An operator's refund ends the payment's plainness.
@@ -77,7 +77,7 @@ public final class Transitions {
         if (transition.from() == RefundState.MANUAL_REVIEW) {
             Waits.end(refund.row);
         }
-        enter(refund.row, to, refund.now());
+        setStateColumns(refund.row, to, refund.now());
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
@@ -92,12 +92,12 @@ public final class Transitions {
                     refund.row.getId(), books -> books.with(refund.history().inBooks(refund.row)));
         }
         refund.update();
-        passTurnOn(refund, transition);
-        record(refund.sql, refund.row, transition, actor, reason);
+        releaseNextRefundOfPayment(refund, transition);
+        appendHistoryAndEvent(refund.sql, refund.row, transition, actor, reason);
     }
 
     /** See {@link PaymentBooks.Refund#hasTurn}. */
-    private static void passTurnOn(LockedRefund refund, RefundTransitions.Row transition) {
+    private static void releaseNextRefundOfPayment(LockedRefund refund, RefundTransitions.Row transition) {
         RefundState from = Objects.requireNonNull(transition.from());
         RefundHistory history = refund.history();
         if (history.tookTurn() && !from.isClosed() && (transition.to().isClosed() || !history.maySendHavePaid())) {
@@ -109,7 +109,7 @@ public final class Transitions {
         }
     }
 
-    private static void enter(RefundJobsRecord row, RefundState state, Instant now) {
+    private static void setStateColumns(RefundJobsRecord row, RefundState state, Instant now) {
         // A returned refund keeps the time of its success, and a declared one the time that its caller names.
         boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
         row.setState(state.word());
@@ -130,7 +130,7 @@ public final class Transitions {
         }
     }
 
-    private static void record(
+    private static void appendHistoryAndEvent(
             DSLContext sql,
             RefundJobsRecord row,
             RefundTransitions.Row transition,
@@ -148,7 +148,7 @@ public final class Transitions {
         moved.setReviewReason(row.getReviewReason());
         moved.setAt(row.getUpdatedAt());
         Long id = PlainSql.append(sql, moved);
-        if (id != null && USUAL_CAUSES.contains(transition.cause())) {
+        if (id != null && SELF_WITNESSED_CAUSES.contains(transition.cause())) {
             Witnesses.witnessTransition(sql, id, row.getUpdatedAt());
         }
         if (transition.event() != null) {

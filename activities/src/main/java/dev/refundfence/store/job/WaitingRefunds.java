@@ -55,14 +55,14 @@ public final class WaitingRefunds {
     }
 
     /** Selects the ids of the {@link #MOST} longest waiting refunds of each chosen group. */
-    public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> chosen) {
-        return oldest(sql, chosen, DSL.noCondition(), MOST);
+    public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> groupFilter) {
+        return oldest(sql, groupFilter, DSL.noCondition(), MOST);
     }
 
     /** The same for a page of {@code limit} refunds. {@code after} limits {@code waiting_since} and {@code id}. */
-    public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> chosen, Condition after, int limit) {
+    public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> groupFilter, Condition after, int limit) {
         Select<Record1<Long>> ids = ids(DSL.falseCondition());
-        for (Group group : groups(sql, chosen)) {
+        for (Group group : groups(sql, groupFilter)) {
             ids = ids.unionAll(DSL.select(REFUND_JOBS.ID)
                     .from(INDEX)
                     .where(group.range(), after)
@@ -85,7 +85,7 @@ public final class WaitingRefunds {
     }
 
     // Each group costs one step in the index (a loose index scan).
-    private static List<Group> groups(DSLContext sql, Predicate<Group> chosen) {
+    private static List<Group> groups(DSLContext sql, Predicate<Group> groupFilter) {
         return sql
                 .select(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
                 .from(INDEX)
@@ -93,7 +93,7 @@ public final class WaitingRefunds {
                 .groupBy(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
                 .fetch(Records.mapping(Group::new))
                 .stream()
-                .filter(chosen)
+                .filter(groupFilter)
                 .toList();
     }
 
@@ -101,21 +101,21 @@ public final class WaitingRefunds {
     static final class Scan {
 
         private final Map<Group, RollingScan> scans = new ConcurrentHashMap<>();
-        private final Predicate<Group> chosen;
+        private final Predicate<Group> groupFilter;
 
-        Scan(Predicate<Group> chosen) {
-            this.chosen = chosen;
+        Scan(Predicate<Group> groupFilter) {
+            this.groupFilter = groupFilter;
         }
 
         /** The ids of the next refunds that are {@code wanted}, at most {@code limit} of each group. */
         List<Long> next(DSLContext sql, Condition wanted, int limit) {
-            return groups(sql, chosen).stream()
-                    .flatMap(group -> scans.computeIfAbsent(group, Scan::of).next(sql, wanted, limit).stream())
+            return groups(sql, groupFilter).stream()
+                    .flatMap(group -> scans.computeIfAbsent(group, Scan::newScan).next(sql, wanted, limit).stream())
                     .map(row -> row.get(REFUND_JOBS.ID))
                     .toList();
         }
 
-        private static RollingScan of(Group group) {
+        private static RollingScan newScan(Group group) {
             return new RollingScan(
                     INDEX, group.range(), List.of(REFUND_JOBS.WAITING_SINCE.asc(), REFUND_JOBS.ID.asc()));
         }

@@ -33,7 +33,7 @@ public record WorkQueue(
         @Nullable Instant trialUntil) {
 
     // Each group costs one step in its index, however long the queue is.
-    private static final String HEADS = """
+    private static final String QUEUE_HEADS_SQL = """
             SELECT q.provider, q.provider_account, q.lane, q.scope, q.queue_batch_id, q.due_at, b.trial_until FROM (
                 SELECT provider, provider_account, lane, scope, queue_batch_id, MIN(due_at) AS due_at
                 FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, scope, queue_batch_id
@@ -53,7 +53,7 @@ public record WorkQueue(
      */
     public static List<WorkQueue> readAll(DSLContext sql) {
         return sql
-                .resultQuery(HEADS)
+                .resultQuery(QUEUE_HEADS_SQL)
                 .coerce(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.PROVIDER_ACCOUNT,

@@ -49,13 +49,13 @@ public final class Outbox {
     public record Try(String eventId, int number) {}
 
     /**
-     * Takes one caller's due events for delivery, the longest due first. No other sender gets them for {@code hold}. Empty only if
+     * Takes one caller's due events for delivery, the longest due first. No other sender gets them for {@code lease}. Empty only if
      * none can be delivered now.
      */
-    public List<OutgoingEvent> take(Scope scope, int atMost, Duration hold) {
+    public List<OutgoingEvent> take(Scope scope, int atMost, Duration lease) {
         Optional<List<OutgoingEvent>> page;
         do {
-            page = transactions.writeBookkeeping(sql -> takePage(sql, scope, atMost, hold));
+            page = transactions.writeBookkeeping(sql -> takePage(sql, scope, atMost, lease));
         } while (page.isPresent() && page.get().isEmpty());
         return page.orElse(List.of());
     }
@@ -79,7 +79,7 @@ public final class Outbox {
         transactions.writeBookkeeping(sql -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.in(delay))
                 .set(OUTBOX_EVENTS.LAST_ERROR, error)
-                .where(isNewest(failed))
+                .where(isLatestTry(failed))
                 .execute());
     }
 
@@ -93,19 +93,19 @@ public final class Outbox {
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
                     .set(OUTBOX_EVENTS.LAST_ERROR, error)
-                    .where(isNewest(failed))
+                    .where(isLatestTry(failed))
                     .execute();
             return given == 0 ? 0 : makeNextDue(sql, failed.eventId());
         });
     }
 
     /** Deletes older events, delivered or not, a page at a time. Returns how many. */
-    public int prune(Duration older) {
+    public int prune(Duration age) {
         int all = 0;
         int page;
         do {
             page = transactions.writeBookkeeping(sql -> sql.deleteFrom(OUTBOX_EVENTS)
-                    .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.in(older.negated())))
+                    .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.in(age.negated())))
                     .orderBy(OUTBOX_EVENTS.CREATED_AT)
                     .limit(PRUNE_PAGE)
                     .execute());
@@ -116,17 +116,17 @@ public final class Outbox {
 
     // Makes all the refund's untried events due; take() picks the first of them.
     private static int makeNextDue(DSLContext sql, String eventId) {
-        OutboxEvents over = OUTBOX_EVENTS.as("over_now");
-        OutboxEvents behind = OUTBOX_EVENTS.as("behind");
-        return sql.update(over.join(behind).on(behind.JOB_ID.eq(over.JOB_ID)))
-                .set(behind.NEXT_TRY_AT, DatabaseClock.NOW)
-                .where(over.EVENT_ID.eq(eventId))
-                .and(behind.NEXT_TRY_AT.isNotNull())
-                .and(behind.TRIES.eq(0))
+        OutboxEvents finished = OUTBOX_EVENTS.as("over_now");
+        OutboxEvents later = OUTBOX_EVENTS.as("behind");
+        return sql.update(finished.join(later).on(later.JOB_ID.eq(finished.JOB_ID)))
+                .set(later.NEXT_TRY_AT, DatabaseClock.NOW)
+                .where(finished.EVENT_ID.eq(eventId))
+                .and(later.NEXT_TRY_AT.isNotNull())
+                .and(later.TRIES.eq(0))
                 .execute();
     }
 
-    private static Condition isNewest(Try failed) {
+    private static Condition isLatestTry(Try failed) {
         return OUTBOX_EVENTS
                 .EVENT_ID
                 .eq(failed.eventId())
@@ -135,7 +135,7 @@ public final class Outbox {
     }
 
     /** Of one page of due events, takes those that are first in line for their refund, and postpones the rest. Absent if none is due. */
-    private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Scope scope, int atMost, Duration hold) {
+    private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Scope scope, int atMost, Duration lease) {
         List<OutboxEventsRecord> due = sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
                 .where(OUTBOX_EVENTS.SCOPE.eq(scope.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
                 .orderBy(OUTBOX_EVENTS.NEXT_TRY_AT, OUTBOX_EVENTS.ID)
@@ -147,11 +147,11 @@ public final class Outbox {
             return Optional.empty();
         }
         Instant now = DatabaseClock.read(sql);
-        Instant held = now.plus(hold);
+        Instant leaseEnd = now.plus(lease);
         Map<Long, Instant> blocked = blockedUntil(sql, due);
         // A blocked event becomes due when the event before it ends, and at the latest at that event's next try.
         blocked.forEach((id, until) -> sql.update(OUTBOX_EVENTS)
-                .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(held) ? until : held)
+                .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(leaseEnd) ? until : leaseEnd)
                 .where(OUTBOX_EVENTS.ID.eq(id))
                 .execute());
         List<OutboxEventsRecord> taken = due.stream()
@@ -160,7 +160,7 @@ public final class Outbox {
         sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.TRIES, OUTBOX_EVENTS.TRIES.plus(1))
                 .set(OUTBOX_EVENTS.FIRST_TRIED_AT, DSL.coalesce(OUTBOX_EVENTS.FIRST_TRIED_AT, DatabaseClock.NOW))
-                .set(OUTBOX_EVENTS.NEXT_TRY_AT, held)
+                .set(OUTBOX_EVENTS.NEXT_TRY_AT, leaseEnd)
                 .where(OUTBOX_EVENTS.ID.in(ids(taken)))
                 .execute();
         return Optional.of(taken.stream().map(event -> outgoing(event, now)).toList());

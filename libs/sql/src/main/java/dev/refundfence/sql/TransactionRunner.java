@@ -39,7 +39,7 @@ public abstract class TransactionRunner {
     private static final Set<Integer> PERMANENT_ERRORS = Set.of(1267, 1364, 1366, 3819);
 
     // In class 42, but they pass: too many connections, queries an hour or prepared statements.
-    private static final Set<Integer> QUOTAS = Set.of(1203, 1226, 1461);
+    private static final Set<Integer> QUOTA_ERRORS = Set.of(1203, 1226, 1461);
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
 
@@ -201,7 +201,7 @@ public abstract class TransactionRunner {
     private static boolean isPermanent(SQLException e) {
         String state = Objects.requireNonNullElse(e.getSQLState(), "");
         return PERMANENT_ERRORS.contains(e.getErrorCode())
-                || (PERMANENT_STATES.stream().anyMatch(state::startsWith) && !QUOTAS.contains(e.getErrorCode()));
+                || (PERMANENT_STATES.stream().anyMatch(state::startsWith) && !QUOTA_ERRORS.contains(e.getErrorCode()));
     }
 
     private static @Nullable SQLException sqlException(Throwable failure) {
