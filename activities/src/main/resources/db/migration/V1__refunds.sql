@@ -19,7 +19,8 @@
 CREATE TABLE refund_jobs (
     id                 BIGINT       NOT NULL AUTO_INCREMENT,
 
-    -- The order. Only an erasure changes it, by removing reason and metadata. request_hash tells a repeated request from a reused key.
+    -- The refund request. Only an erasure changes it, by removing reason and metadata.
+    -- request_hash tells a repeated request from a different one under the same key.
     scope              VARCHAR(64)  NOT NULL,
     operation_key      VARCHAR(128) NOT NULL,
     request_hash       CHAR(64)     NOT NULL,
@@ -33,13 +34,13 @@ CREATE TABLE refund_jobs (
     reason             VARCHAR(500) NULL,
     metadata           JSON         NULL,
     approval_required  BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The operator who asked for it; null if its caller did.
+    -- The operator who requested the refund; null if its caller did.
     requested_by       VARCHAR(128) NULL,
-    -- Its request found the payment by the provider's id, and not by payment_id. So it must not follow a correction of that id.
+    -- The request named its payment by the provider's id, so the refund must not move to another payment if that id is corrected.
     by_providers_id    BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- Its request said that it is one of many, so single refunds go ahead of it.
+    -- The request was marked as one of many that can wait, so single refunds are sent first.
     bulk               BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The batch whose line it is, and when that batch was uploaded; null for a single refund.
+    -- The batch that the refund is a line of, and when that batch was uploaded; null for a single refund.
     batch_id           BIGINT       NULL,
     uploaded_at        DATETIME(6)  NULL,
     -- If an approver has approved that batch: the digest of what is sent (Holds), and the id of the payment's newest refund
@@ -57,12 +58,12 @@ CREATE TABLE refund_jobs (
     next_action        VARCHAR(16)  NOT NULL,
     next_run_at        DATETIME(6)  NULL,
     not_before         DATETIME(6)  NULL,
-    -- What it waits for, and since when (Waits). waits_for is null if nothing is left to do.
+    -- What the refund waits for, and since when (Waits). waits_for is null if nothing is left to do.
     -- Neither changes between an ordinary refund's acceptance and its end, so their index is not written meanwhile.
     waits_for          VARCHAR(72)  NULL,
     waiting_since      DATETIME(6)  NULL,
 
-    -- Its place in the dispatcher's queue (Lane, Admissions). No decision about money reads these columns.
+    -- The refund's place in the dispatcher's queue (Lane, Admissions). No decision about money reads these columns.
     lane               VARCHAR(8)   NOT NULL DEFAULT 'single',
     -- When the dispatcher wakes the workflow unless a claim comes first: when an admission runs out, or at once after a change
     -- that needs no call, such as a cancel.
@@ -72,7 +73,7 @@ CREATE TABLE refund_jobs (
     -- When the dispatcher takes the refund next; null if the dispatcher has nothing to do for it.
     due_at             DATETIME(6) /* [jooq ignore start] */
         GENERATED ALWAYS AS (COALESCE(wake_at, lease_until, next_run_at)) STORED /* [jooq ignore stop] */,
-    -- The batch in whose own queue it waits for a send; 0 in every other queue, so that a finished batch has no queue.
+    -- Each batch has its own queue in the lane bulk. 0 in every other lane, so that a finished batch leaves no queue behind.
     queue_batch_id     BIGINT /* [jooq ignore start] */
         GENERATED ALWAYS AS (IF(lane = 'bulk', COALESCE(batch_id, 0), 0)) STORED /* [jooq ignore stop] */,
 
@@ -81,25 +82,26 @@ CREATE TABLE refund_jobs (
     sent_request       MEDIUMTEXT   NULL,
     -- The last attempt under an earlier provider key; 0 if the key was never replaced.
     key_renewed_after  BIGINT       NOT NULL DEFAULT 0,
-    -- The newest epoch of database_identity whose lost commits are known not to concern this refund.
+    -- The newest failover (database_identity.epoch) that is known not to have lost a send of this refund.
     cleared_epoch      BIGINT       NOT NULL DEFAULT 0,
-    -- Its caller has cancelled it while the database was in doubt. It is never sent, and is closed as soon as that is safe.
+    -- A cancel came while a failover may have lost a send. The refund is not sent, and is closed once no send is found.
     cancel_requested   BOOLEAN      NOT NULL DEFAULT FALSE,
     provider_refund_id VARCHAR(255) NULL,
     pending_reason     VARCHAR(255) NULL,
     review_reason      VARCHAR(64)  NULL,
     failure_code       VARCHAR(128) NULL,
-    -- What its caller heard was paid. The currency is null unless it differs from the ordered one.
+    -- The amount that the caller was told is paid. The currency is null unless it differs from the requested one.
     moved_minor        BIGINT       NULL,
     moved_currency     CHAR(3)      NULL,
-    -- Refused at acceptance; or accepted, and its caller has once heard that the provider did not pay it.
+    -- refused: the request was refused at acceptance. ended_unpaid: the caller was at some time told that the refund is not paid.
     refused            BOOLEAN      NOT NULL DEFAULT FALSE,
     ended_unpaid       BOOLEAN      NOT NULL DEFAULT FALSE,
     created_at         DATETIME(6)  NOT NULL,
     updated_at         DATETIME(6)  NOT NULL,
     closed_at          DATETIME(6)  NULL,
 
-    -- It has succeeded or was never sent, and nobody has heard that it is unpaid. A plain payment reads such refunds as a sum.
+    -- The refund has succeeded or was never sent, and was never reported as unpaid. If its payment has only ordinary refunds,
+    -- the rules read such refunds as one sum, and not row by row.
     summed             BOOLEAN /* [jooq ignore start] */ GENERATED ALWAYS AS (
         NOT refused AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
     -- What a batch's progress counts: waits_for while the refund is open, and then its state. Null for a single refund.
@@ -132,7 +134,7 @@ CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, la
 -- A batch's refunds in searches, and its progress.
 CREATE INDEX ix_refund_jobs_batch_created ON refund_jobs (batch_id, created_at);
 CREATE INDEX ix_refund_jobs_batch ON refund_jobs (batch_id, batch_status, closed_at);
--- A payment's refunds, and among them those that its books read one by one.
+-- A payment's refunds, and among them those that the rules read row by row.
 CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id, summed);
 -- A caller's own lists.
 CREATE INDEX ix_refund_jobs_scope_state ON refund_jobs (scope, state, created_at);
@@ -150,7 +152,7 @@ CREATE TABLE refund_attempts (
     job_id         BIGINT       NOT NULL,
     attempt        BIGINT       NOT NULL,
     claim_id       CHAR(36)     NOT NULL,
-    -- reconcile is a look-up.
+    -- The claim's call: send, or reconcile for a look-up.
     kind           VARCHAR(16)  NOT NULL,
     worker         VARCHAR(128) NOT NULL,
     claimed_at     DATETIME(6)  NOT NULL,
@@ -160,13 +162,13 @@ CREATE TABLE refund_attempts (
     -- Why the call did not reach the provider; decisions read this. detail is for people, and no decision reads it.
     stop_reason    VARCHAR(32)  NULL,
     detail         VARCHAR(500) NULL,
-    -- The wait that the provider asked for.
+    -- The provider's Retry-After, in milliseconds.
     retry_after_ms BIGINT       NULL,
     -- At a provider without keys: the payment's refunded total as this claim has read it, and the reply's fields.
-    -- That of a send is its baseline, and is committed with called_at.
+    -- A send commits the total from before the call with called_at, and look-ups compare their totals with it.
     refunded_minor BIGINT       NULL,
     payment_read   VARCHAR(1000) NULL,
-    -- Whether the merchant had declared itself the only refunder when this send began.
+    -- Whether the setting only-refunder said, when this send began, that nobody else refunds on this account.
     only_refunder  BOOLEAN       NOT NULL DEFAULT FALSE,
     ended_at       DATETIME(6)  NULL,
     ended_as       VARCHAR(32)  NULL,
@@ -510,11 +512,12 @@ CREATE TABLE provider_observations (
     detail              VARCHAR(500) NULL,
     -- The provider's own sentence about a refusal, a failure or an error. For operators only: it may quote personal data.
     reason              VARCHAR(500) NULL,
-    -- Why a refused or failed refund needs an operator (null if that is final); insufficient_balance also for a queued one.
-    -- replayed: whether a refusal was the provider's stored reply.
+    -- Why a refused or failed refund needs an operator; null if the refusal is final. Also insufficient_balance for a refund
+    -- that the provider has queued until a top-up.
+    -- replayed: whether a refusal only repeats the provider's stored reply to an earlier request with the same key.
     review_reason       VARCHAR(32)  NULL,
     replayed            BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The status in the provider's own word.
+    -- The refund's status as the provider spells it.
     status_word         VARCHAR(64)  NULL,
     amount_minor        BIGINT       NULL,
     currency            CHAR(3)      NULL,
@@ -770,7 +773,8 @@ CREATE TABLE provider_controls (
     CONSTRAINT ck_provider_controls_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The rate limit that all instances share. Each call to a provider moves paid_until on by 1 / (its calls a second).
+-- The rate limit that all instances share, as a token bucket. At 25 requests a second, each request moves paid_until on by
+-- 40 ms, and no call is admitted while that time is in the future.
 -- A second row, such as stripe/reads, limits the reads that callers wait for (ReadQuota).
 CREATE TABLE provider_rate_limits (
     provider   VARCHAR(40) NOT NULL,
@@ -781,12 +785,12 @@ CREATE TABLE provider_rate_limits (
 
 -- Callers -----------------------------------------------------------------------------------------------------------
 
--- Outgoing events, written in the transaction that makes them true.
+-- Outgoing events, each written in the transaction of the change that it reports.
 -- Each is exactly one of these: waiting (next_try_at says from when it is due), delivered, or dead.
 CREATE TABLE outbox_events (
     id             BIGINT       NOT NULL AUTO_INCREMENT,
     event_id       CHAR(36)     NOT NULL,
-    -- The caller whose receiver gets it.
+    -- The caller to which the event is delivered.
     scope          VARCHAR(64)  NOT NULL,
     -- The refund; for an event about an outflow, the negative of that row's id; 0 for an event about a batch.
     job_id         BIGINT       NOT NULL,
@@ -795,7 +799,7 @@ CREATE TABLE outbox_events (
     created_at     DATETIME(6)  NOT NULL,
     tries          INT          NOT NULL DEFAULT 0,
     next_try_at    DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
-    -- Its time limit counts from here. Null again when an operator has it sent once more.
+    -- Delivery is given up three days after this time. Reset to null when an operator retries a dead event.
     first_tried_at DATETIME(6)  NULL,
     last_error     VARCHAR(200) NULL,
     delivered_at   DATETIME(6)  NULL,
@@ -814,7 +818,7 @@ CREATE INDEX ix_outbox_events_due ON outbox_events (next_try_at, id);
 CREATE INDEX ix_outbox_events_dead ON outbox_events (dead_at, id);
 CREATE INDEX ix_outbox_events_oldest ON outbox_events (created_at);
 
--- The nonces of signed requests, so that a recorded request cannot be played again.
+-- The nonces of signed requests, so that a recorded request cannot be replayed.
 CREATE TABLE request_nonces (
     client  VARCHAR(64)  NOT NULL,
     path    VARCHAR(512) NOT NULL,

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/** Runs the {@link BatchRunner}. Checks have a thread of their own, because they may wait for providers. */
+/** Runs the {@link BatchRunner}. Validating uploaded files has a thread of its own, because it may wait for providers. */
 @Component
 final class BatchThreads implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(BatchThreads.class);
@@ -36,7 +36,7 @@ final class BatchThreads implements SmartLifecycle {
                 Thread.ofPlatform().daemon().name("batch-run").start(() -> repeat(runner::run)));
     }
 
-    /** Waits briefly for the present steps. One that is cut off is repeated by the next runner. */
+    /** Waits briefly for the steps in progress. A step that is cut off is repeated by the next instance that takes the batch. */
     @Override
     public void stop() {
         stopping.countDown();

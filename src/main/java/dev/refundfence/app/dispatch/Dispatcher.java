@@ -53,12 +53,14 @@ public final class Dispatcher {
         this.client = client;
     }
 
-    /** Starts the rounds. Call it once. */
+    /** Starts the thread that admits due work ten times a second. Call it once. */
     public void start() {
         Thread.ofPlatform().daemon().name("dispatcher").start(this::runRounds);
     }
 
-    /** Ends the rounds, and this instance's claims. What is already admitted is still handed over. Returns immediately. */
+    /**
+     * Stops admitting work, and makes this instance refuse new claims. Work that is already admitted is still started. Returns immediately.
+     */
     public void stop() {
         admissions.close();
         stopping.countDown();
@@ -129,13 +131,15 @@ public final class Dispatcher {
         }
     }
 
-    // A run sticks to its worker, even one that hangs or cannot reach the database. A new run may get another worker.
+    // A workflow run sticks to its worker, even one that hangs or cannot reach the database. A new run may get another
+    // worker.
     private void terminateIfStuck(Admissions.Refund refund) {
         RefundKey key = refund.request().key();
         try {
             WorkflowExecutionDescription run =
                     client.newUntypedWorkflowStub(WorkflowIds.of(key)).describe();
-            // The row is read last: during an outage of Temporal the description waits, and the run may claim first.
+            // Check the database last: during an outage of Temporal, describe() blocks, and the run may claim its
+            // refund meanwhile.
             if (run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
                     && !awaitsAFreeWorker(run.getRawDescription())
                     && admissions.isUnclaimed(refund)) {

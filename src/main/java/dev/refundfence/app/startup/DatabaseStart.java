@@ -28,7 +28,8 @@ public final class DatabaseStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseStart.class);
 
-    // A step holds a connection for one short transaction. More connections would only wait for each other's locks.
+    // A workflow step holds a connection for one short transaction. More connections would only wait for each other's
+    // locks.
     private static final int CONNECTIONS = 20;
 
     private DatabaseStart() {}
@@ -85,7 +86,7 @@ public final class DatabaseStart {
     }
 
     /**
-     * Reads our records without a running application.
+     * Runs an audit of the database's records without a running application.
      *
      * @throws StartRefusedException if the database cannot be read
      */

@@ -24,7 +24,7 @@ final class HealthIndicators {
         return Health.down().withDetail("missing", whatIsMissing);
     }
 
-    /** Up while the database is reachable and is no read-only server. */
+    /** Up while the database is reachable and accepts writes. */
     @Component("database")
     static class DatabaseHealth implements HealthIndicator {
 
@@ -48,7 +48,8 @@ final class HealthIndicators {
                 }
                 return Health.up().build();
             } catch (SQLException e) {
-                // No cause means that the pool is exhausted. Reporting "down" would overload the other instances too.
+                // A time-out without a cause means that the pool is exhausted. Reporting "down" would overload the
+                // other instances too.
                 boolean isBusy = e instanceof SQLTransientConnectionException && e.getCause() == null;
                 return (isBusy ? Health.up().withDetail("busy", true) : down("the database does not answer: " + e))
                         .build();

@@ -24,7 +24,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 final class NamespaceOwner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceOwner.class);
 
-    /** The lease of an instance, in intervals between two checks. Three in a row may fail before its sends stop. */
+    /** How many check intervals an instance may go on sending after a successful check. So three checks in a row may fail. */
     static final int CHECKS_PER_LEASE = 4;
 
     private static final Set<Status.Code> DENIALS = Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
@@ -41,8 +41,9 @@ final class NamespaceOwner implements AutoCloseable {
     }
 
     /**
-     * Takes the namespace if it is free, and waits for as long as Temporal is slow or away. A database that may have lost commits is watched
-     * for one lease, because only the heartbeats of the original tell a copy from a failover.
+     * Binds the namespace to this database if it has none, and waits for as long as Temporal is slow or unreachable. If the database may
+     * have lost commits, this waits {@link #CHECKS_PER_LEASE} more checks: heartbeats from another server would show that it is only a
+     * copy.
      *
      * @throws StartRefusedException if another database owns the namespace, Temporal denies access, or the database takes no writes
      */
@@ -81,7 +82,7 @@ final class NamespaceOwner implements AutoCloseable {
         try {
             state = stateOrRefuse(watch.check());
         } catch (Owner.UnavailableException unavailable) {
-            // The database was checked all the same.
+            // Temporal is unreachable, but the database itself was checked, and may need an operator.
             pauseIfAnOperatorIsNeeded();
             throw unavailable;
         }

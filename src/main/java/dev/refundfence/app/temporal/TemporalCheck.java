@@ -154,7 +154,7 @@ public class TemporalCheck {
         }
     }
 
-    /** Temporal Cloud and the default authorizer deny OperatorService to workers. */
+    /** Checks the attributes with search queries, because Temporal Cloud and the default authorizer deny OperatorService to workers. */
     private void checkBySearching(StatusRuntimeException refused) {
         String commands;
         try {

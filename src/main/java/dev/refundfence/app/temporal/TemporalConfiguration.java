@@ -50,7 +50,8 @@ import org.springframework.core.NestedExceptionUtils;
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // Only the claims that follow a caller's update are ordinary activities.
+    // Few pollers suffice, because nearly all steps are local activities. Only the claim after a caller's workflow
+    // update is not.
     private static final int ACTIVITY_POLLERS = 4;
 
     // With the default of 5, 32 clients at once see seconds of tail latency.
@@ -116,7 +117,8 @@ class TemporalConfiguration {
                         client.getWorkflowServiceStubs(),
                         client.getOptions().getNamespace(),
                         WorkflowRegistry.ID,
-                        // Half a lease, so that a frozen Temporal does not make the heartbeats late.
+                        // The time-out of each call is half the time for which a check allows sends, so that a frozen
+                        // Temporal does not delay the heartbeats.
                         properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE / 2)),
                 new DatabaseWatch.Settings(
                         properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE),
@@ -125,7 +127,7 @@ class TemporalConfiguration {
                         properties.db().diskMayLag()));
     }
 
-    /** Runs before any polling or serving. */
+    /** Checks Temporal and the database. As a bean, this runs before the workers poll and the web server serves. */
     @Bean
     NamespaceOwner namespaceOwner(
             WorkflowClient client,
@@ -141,7 +143,7 @@ class TemporalConfiguration {
         return owner;
     }
 
-    /** Not in {@code application.yml}: whoever sets one key of the list {@code spring.temporal.workers} replaces all of it. */
+    /** Registers them in code, because a user who sets one key of the list {@code spring.temporal.workers} replaces the whole list. */
     @Bean
     @DependsOn("temporalWorkers")
     InitializingBean workflowsAndActivities(
@@ -172,8 +174,8 @@ class TemporalConfiguration {
     }
 
     /**
-     * The number of workflow task slots. A call occupies one, so each provider adds as many as its calls can fill. An
-     * unresponsive provider then cannot starve the others.
+     * The number of workflow task slots. A provider call occupies one, so each provider adds as many as its calls can fill. An unresponsive
+     * provider then cannot starve the others.
      */
     record WorkflowTaskSlots(int count) {}
 

@@ -23,14 +23,15 @@ class Workers implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
-    // Temporal's default. A worker that stops cancels its polls, and loses a task that was already on its way. That
-    // task may belong to a claim of this instance, and Temporal dispatches it again only after this time.
+    // Temporal's default time-out. A worker that stops cancels its polls, and loses a task that was already on its way.
+    // That task may belong to a claim of this instance, and Temporal dispatches it again only after this time.
     private static final Duration WORKFLOW_TASK_TIMEOUT = Duration.ofSeconds(10);
 
     // Claims that take longer are left to expire with their lease.
     private static final Duration DRAIN_TIMEOUT = WORKFLOW_TASK_TIMEOUT.plusSeconds(5);
 
-    // The addition is longer than the usual connect and read time-outs. A slower provider's reply may be lost.
+    // The extra 12 seconds exceed the usual connect and read time-outs of a call. A slower provider's reply may be
+    // lost.
     private static final Duration STOP_TIMEOUT = DRAIN_TIMEOUT.plusSeconds(12);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

@@ -26,12 +26,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a namespace's {@link Owner} in the memo of a workflow that no worker ever runs. Starting, describing and terminating a workflow
- * need no task queue and no administrator's rights, and retention never removes an open run. Thread-safe.
+ * Keeps the record of which database uses a namespace ({@link Owner}) in the memo of a workflow that no worker ever runs. Starting,
+ * describing and terminating a workflow need no task queue and no administrator's rights, and retention never removes an open run.
+ * Thread-safe.
  *
  * <p>A write terminates the run that was read, and then starts the next. Only one writer can do either, and a terminated run can still be
  * read. But a writer that stalls between its two calls could start its run between the two calls of a much later writer. So that this
- * cannot undo an adoption, each adoption is also kept in a second workflow, which no heartbeat writes.
+ * cannot undo an operator's adoption of another database, each adoption is also kept in a second workflow, which no heartbeat writes.
  */
 final class WorkflowRegistry implements Owner.Registry {
 

@@ -73,7 +73,7 @@ public final class DatabaseChecks {
         return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
     }
 
-    /** Whether the user can change whose a payment is, because somebody granted it more than the migration does. */
+    /** Whether the user can move a payment to another caller, which shows that it has more privileges than the migration grants. */
     public boolean hasExtraGrants() {
         return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.SCOPE, "").where(DSL.falseCondition()));
     }

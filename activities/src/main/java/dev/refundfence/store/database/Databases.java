@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** Creates connection pools with the settings that the fence depends on (docs/reference/sql.md, MySQL rules). */
 public final class Databases {
 
-    /** The size of {@link #forReadRequests}. */
+    /** The number of connections in {@link #forReadRequests}. */
     public static final int READ_CONNECTIONS = 8;
 
-    /** The size of {@link #forWriteRequests}. */
+    /** The number of connections in {@link #forWriteRequests}. */
     public static final int WRITE_CONNECTIONS = 15;
 
     /** Seconds that a statement waits for a lock; {@link DatabaseChecks} refuses a session outside 1 to 3. */
@@ -83,7 +83,8 @@ public final class Databases {
             if (!READ_ONLY_ERRORS.contains(e.getErrorCode())) {
                 return Override.CONTINUE_EVICT;
             }
-            // All of them: otherwise each would cost a step one more retry, with a wait that doubles.
+            // Evict the whole pool. Otherwise each stale connection would fail one more try of a workflow step, whose
+            // retry delay doubles each time.
             HikariDataSource all = pool;
             if (all != null && System.nanoTime() - evictedAtNanos > MIN_EVICTION_INTERVAL.toNanos()) {
                 evictedAtNanos = System.nanoTime();

@@ -18,7 +18,7 @@ record EngineProbe(Transactions transactions) {
     // MySQL's number and MariaDB's.
     private static final Set<Integer> CHECK_VIOLATED = Set.of(3819, 4025);
 
-    /** What does not work; empty if everything does. Needs two connections. */
+    /** The features that do not work, each with its fix; empty if all work. Needs two connections. */
     List<String> faults() {
         String probe = transactions.write(EngineProbe::insertProbe);
         List<String> errors = new ArrayList<>();
@@ -45,7 +45,7 @@ record EngineProbe(Transactions transactions) {
         sql.insertInto(HEARTBEATS)
                 .set(HEARTBEATS.INSTANCE, probe)
                 .set(HEARTBEATS.BEAT, 0L)
-                // It must not pass for a sign of life.
+                // Dated 1970, so that the probe is not taken for a running instance's heartbeat.
                 .set(HEARTBEATS.AT, Instant.EPOCH)
                 .execute();
         return probe;

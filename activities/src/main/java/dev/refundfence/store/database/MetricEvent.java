@@ -20,10 +20,10 @@ public sealed interface MetricEvent {
     /** A worker tried to claim a refund. */
     record ClaimRequested(ClaimAnswer answer) implements MetricEvent {}
 
-    /** A holder tried to begin its call. */
+    /** A worker asked to begin the provider call of its claim. */
     record CallRequested(BeginAnswer answer) implements MetricEvent {}
 
-    /** A holder tried to write. */
+    /** A worker tried to write the result of its claim. */
     record WriteRequested(WriteAnswer answer) implements MetricEvent {}
 
     /** A reply was stored after its claim had ended. */

@@ -22,19 +22,19 @@ public final class OperatorActions {
 
     /** The values of {@code operator_actions.action}. */
     public enum Kind implements Worded {
-        /** Asked for a refund. */
+        /** An operator requested a refund. */
         ASK,
         /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
         CORRECT_PAYMENT,
-        /** Found a payment at its provider, and registered it for a caller. */
+        /** An operator found a payment at its provider, and registered it for a caller. */
         REGISTER_PAYMENT,
-        /** Had a registered payment read at its provider. */
+        /** An operator had a registered payment read again at its provider. */
         READ_PAYMENT,
-        /** Erased a payment's personal content. */
+        /** An operator erased the text of a payment's records that may be personal. */
         ERASE_PAYMENT,
-        /** Took a returned refund off the work list. */
+        /** An operator marked a refund whose money came back as dealt with. */
         HANDLE_RETURN,
-        /** Decided a review alone. */
+        /** An operator decided a review without a second operator's approval. */
         RESOLVE,
         PROPOSE_RESOLUTION,
         APPROVE_RESOLUTION,
@@ -43,34 +43,34 @@ public final class OperatorActions {
         PAUSE,
         RESUME,
         SET_RATE_LIMIT,
-        /** Said that the balance at a provider is topped up. */
+        /** An operator reported that our balance at a provider is topped up. */
         REPORT_TOP_UP,
         UPLOAD_BATCH,
         APPROVE_BATCH,
         PAUSE_BATCH,
         RESUME_BATCH,
-        /** Cancelled a batch, or rejected it before its approval. */
+        /** An operator cancelled a batch, or rejected it before its approval. */
         CANCEL_BATCH,
         IMPORT_SETTLEMENT,
         EXPLAIN_DIFFERENCE,
-        /** Had a dead event sent again. */
+        /** An operator retried an outgoing event whose delivery had been given up. */
         REDRIVE,
-        /** Had a refund's workflow run replaced. */
+        /** An operator restarted a refund's workflow. */
         UNWEDGE,
-        /** Confirmed that the database is on a new server, or was restored. */
+        /** An operator accepted a database that may have lost commits in a failover or a restore. */
         ADOPT_DATABASE,
-        /** Said that the database was not restored during a gap in its heartbeats. */
+        /** An operator confirmed that the database was not restored from a backup while no instance was running. */
         CONFIRM_NOT_RESTORED,
-        /** Downloaded a list. */
+        /** An operator downloaded a list. */
         EXPORT,
-        /** Logged in at the desk. */
+        /** An operator logged in at the desk. */
         LOG_IN
     }
 
     /**
      * The refund or the payment that an action concerns. Either {@code operationKey} or {@code paymentId} is null.
      *
-     * @param amount what the action books, or else what was ordered; null if unknown
+     * @param amount the amount that the action records as paid, or else the refund's requested amount; null if unknown
      */
     public record About(
             String scope,
@@ -97,19 +97,18 @@ public final class OperatorActions {
             @Nullable String reason,
             @Nullable String evidence) {
 
-        /** For an action without evidence. */
         public Action(
                 String operator, Kind kind, @Nullable About about, @Nullable String detail, @Nullable String reason) {
             this(operator, kind, about, detail, reason, null);
         }
     }
 
-    /** For an action outside the database. Call it first, so that nothing is done without its record. */
+    /** Records an action that happens outside the database. Call it before the action, so that none goes unrecorded. */
     public void record(Action action) {
         transactions.write(sql -> record(sql, action));
     }
 
-    /** Records it in the action's own transaction. Returns 1. */
+    /** Records an action in the action's own transaction. Returns 1. */
     public static int record(DSLContext sql, Action action) {
         About about = action.about();
         Money amount = about == null ? null : about.amount();

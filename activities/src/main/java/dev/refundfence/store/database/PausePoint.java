@@ -13,9 +13,9 @@ public enum PausePoint {
     ROW_LOCKED,
     /** Everything is written and nothing is committed. */
     BEFORE_COMMIT,
-    /** The COMMIT is confirmed and the caller does not know it yet. */
+    /** The COMMIT is confirmed and the transaction's result is not returned yet. */
     COMMITTED,
-    /** Begin-call has allowed the call, and the time since then has not been checked yet. */
+    /** The database has allowed the provider call, and the worker has not yet checked that it is still in time. */
     CALL_BEGUN,
     /** All checks have passed; the request is sent next. */
     CALL_LEAVING,

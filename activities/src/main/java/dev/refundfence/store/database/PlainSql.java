@@ -63,7 +63,7 @@ public final class PlainSql {
         return all;
     }
 
-    /** That many parameters, separated by commas. */
+    /** {@code count} question marks, separated by commas, for an IN or VALUES list. */
     public static String parameters(int count) {
         return String.join(", ", Collections.nCopies(count, "?"));
     }

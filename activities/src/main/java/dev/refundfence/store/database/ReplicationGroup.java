@@ -8,21 +8,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether the server is a member of a MySQL replication group whose elections lose no commit.
  *
- * @param id the group as it was last bootstrapped, because a group that is bootstrapped from a stale member keeps its name; null if the
- *     server is in no group that can vouch for a failover
- * @param obstacle why its group cannot vouch, with the fix; null if it can, or if there is none
+ * @param id the group's name plus a number that changes with each bootstrap, because bootstrapping from a stale member loses commits but
+ *     keeps the name; null if the server is in no group whose failovers can be trusted
+ * @param obstacle what to change so that the group's failovers can be trusted; null if nothing, or if there is no group
  */
 public record ReplicationGroup(
         @Nullable String id, @Nullable String obstacle) {
 
     private static final int COMMAND_DENIED = 1142;
     private static final String STATISTICS = "performance_schema.replication_group_member_stats";
-    // The part before the colon is drawn when the group is bootstrapped.
+    // The part of view_id before the colon is generated when the group is bootstrapped.
     private static final String BOOTSTRAP = "SELECT SUBSTRING_INDEX(MAX(view_id), ':', 1) FROM " + STATISTICS
             + " WHERE member_id = @@server_uuid AND view_id <> ''";
     private static final ReplicationGroup NONE = new ReplicationGroup(null, null);
 
-    /** Reads it in the caller's transaction. */
+    /** Reads the server's group settings in the transaction of {@code sql}. */
     public static ReplicationGroup read(DSLContext sql) {
         Map<String, String> settings = sql.fetch(
                         "SHOW VARIABLES WHERE Variable_name IN ('group_replication_group_name',"

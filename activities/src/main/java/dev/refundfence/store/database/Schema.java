@@ -32,7 +32,7 @@ public final class Schema {
      * @param migrating a login that may create tables and grant privileges
      * @param applicationUser gets privileges table by table. If null or the migrating user, nothing is granted and the
      *     append-only tables are unprotected
-     * @param hosts those of that user's accounts, as in {@code 'user'@'host'}
+     * @param hosts the hosts of the application user's accounts, as in {@code 'user'@'host'}
      */
     public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
         List<String> locations = new ArrayList<>(List.of(MIGRATIONS, PROCEDURES));
@@ -63,7 +63,7 @@ public final class Schema {
         }
     }
 
-    /** For comparing this program's migrations with those in the database. */
+    /** A Flyway that has only this build's migrations, for validating the database's schema against them. */
     static Flyway known(DatabaseLogin login) {
         return loadAcceptingNewerMinorVersions(flyway(login).locations(MIGRATIONS));
     }

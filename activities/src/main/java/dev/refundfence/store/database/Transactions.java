@@ -21,7 +21,7 @@ public final class Transactions extends TransactionRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
 
-    /** A row that stays locked through this many lock waits indicates a bug. */
+    /** How often a transaction is tried when locks are busy. A row that stays locked for longer indicates a bug. */
     static final int ROUNDS = 4;
 
     // The order of locks prevents deadlocks within a payment. InnoDB's checks of unique keys can still cause one
@@ -45,7 +45,6 @@ public final class Transactions extends TransactionRunner {
         this.listener = listener;
     }
 
-    /** Without metrics. */
     public Transactions(DataSource dataSource) {
         this(dataSource, event -> {});
     }
@@ -65,14 +64,14 @@ public final class Transactions extends TransactionRunner {
         return witnesses;
     }
 
-    /** Those that run the transaction of {@code sql}. */
+    /** The instance that runs the transaction of {@code sql}. */
     public static Transactions of(DSLContext sql) {
         return (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
     }
 
     /**
-     * Says that the transaction of {@code sql} need not raise the heartbeat: nobody is told of it, and work that is lost with it is simply
-     * done again. Every other commit is covered by {@link Witnesses}.
+     * Spares the transaction of {@code sql} the heartbeat by which {@link Witnesses} detects lost commits. Use it only if a failover may
+     * lose the commit unnoticed: nobody is told of it, and its work would simply be done again.
      */
     public static void skipHeartbeat(DSLContext sql) {
         sql.data(Witnesses.class, true);
@@ -115,7 +114,9 @@ public final class Transactions extends TransactionRunner {
         }
     }
 
-    /** Rolls a transaction back that needs a lock for which it must not wait. The work starts again, after {@code firstLocks}. */
+    /**
+     * Rolls back a transaction that needs a busy lock, and could deadlock by waiting for it. The next try runs {@code firstLocks} first.
+     */
     public static final class StartAgain extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -161,7 +162,8 @@ public final class Transactions extends TransactionRunner {
                 while (!beforeCommit.isEmpty()) {
                     beforeCommit.remove().run();
                 }
-                // Last, so that no other lock is waited for under this one.
+                // The heartbeat comes last, so that this transaction waits for no other lock while it holds the
+                // heartbeat's row.
                 if (sql.data(Witnesses.class) == null) {
                     witnesses.raiseHeartbeat(sql);
                 }

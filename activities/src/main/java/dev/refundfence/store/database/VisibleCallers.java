@@ -7,8 +7,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The callers whose rows exist for the operator's request that this thread serves. Example: for an operator who is limited to {@code
- * shop}, lists leave out the refunds of {@code outlet}, and its batches and proposals are not found. Every other thread sees all callers.
+ * Limits which callers' data the operator whose HTTP request this thread serves may see. Example: for an operator who is limited to
+ * {@code shop}, lists leave out the refunds of {@code outlet}, and its batches and proposals are not found. Every other thread sees all
+ * callers.
  */
 public final class VisibleCallers {
 
@@ -16,7 +17,7 @@ public final class VisibleCallers {
 
     private VisibleCallers() {}
 
-    /** Holds for this thread until {@link #reset}. An empty set hides everything. */
+    /** Limits this thread to these callers until {@link #reset}. An empty set hides everything. */
     public static void limitTo(Set<String> callers) {
         LIMIT.set(callers);
     }
@@ -25,13 +26,13 @@ public final class VisibleCallers {
         LIMIT.remove();
     }
 
-    /** {@code scope}: null for what belongs to no caller, which a limit always hides. */
+    /** Whether this thread may see that caller's data. Null stands for data of no caller, which every limit hides. */
     public static boolean include(@Nullable String scope) {
         Set<String> callers = LIMIT.get();
         return callers == null || (scope != null && callers.contains(scope));
     }
 
-    /** The same rule as a condition on a column. Without a limit it adds nothing to the statement. */
+    /** {@link #include} as an SQL condition on a column. Without a limit it adds nothing to the statement. */
     public static Condition condition(Field<String> scope) {
         Set<String> callers = LIMIT.get();
         return callers == null ? DSL.noCondition() : scope.in(callers);

@@ -15,11 +15,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this process remembers of its own confirmed commits. A database that lacks one of them has lost commits, whatever its server is
- * called (docs/explanation/failover.md).
+ * Detects lost commits. This process remembers some of its latest confirmed commits, the <em>witnesses</em>. A database that lacks one of
+ * them was restored or has failed over to a stale replica (docs/explanation/failover.md). The <em>epoch</em> rises each time an operator
+ * accepts such a loss.
  *
- * <p>By default a transaction raises this process's heartbeat before it commits. That costs two statements, so the transactions that
- * every refund needs use a row that they write anyway: {@link #witnessTransition} and {@link #witnessSend}. Thread-safe.
+ * <p>By default a transaction raises this process's heartbeat, a counter in the table {@code heartbeats}, before it commits. That costs two
+ * statements, so the transactions that every refund needs use a row that they write anyway: {@link #witnessTransition} and
+ * {@link #witnessSend}. Thread-safe.
  */
 public final class Witnesses {
 
@@ -33,8 +35,8 @@ public final class Witnesses {
     public static final String SERVER_START = "((UUID_SHORT() >> 24) & 0xFFFFFFFF)";
 
     /**
-     * SQL that is true if the database has the heartbeat and the sends; {@code i} is {@code database_identity}. It takes the
-     * {@link #values}. An adoption has dealt with all that an earlier epoch lost.
+     * SQL that is true if the database still has the remembered heartbeat and sends, or is in a later epoch, whose losses an operator has
+     * accepted. {@code i} is {@code database_identity}, and the parameters are {@link #values}.
      */
     public static final String ARE_PRESENT = """
             (i.epoch > ? OR (i.epoch = ? AND COALESCE((SELECT beat FROM heartbeats WHERE instance = ?), 0) >= ?
@@ -42,7 +44,7 @@ public final class Witnesses {
 
     private final String instance = UUID.randomUUID().toString();
     private final List<String> sends = new ArrayList<>();
-    // With their times, because a restored database gives the same ids to new rows.
+    // Rows of refund_transitions by id, with their times, because a restored database gives the same ids to new rows.
     private final Map<Long, Instant> transitions = new HashMap<>();
     private long epoch;
     private long lastIssuedBeat;
@@ -58,7 +60,7 @@ public final class Witnesses {
      */
     public record Heartbeat(String instance, long beat, long epoch, Map<Long, Instant> transitions) {
 
-        /** Whether the database has all the {@link #transitions}, or has been adopted without them. */
+        /** Whether the database has all the {@link #transitions}, or an operator has accepted their loss. */
         public boolean findsTransitions(DSLContext sql, long databaseEpoch) {
             return transitions.isEmpty()
                     || databaseEpoch > epoch
@@ -79,7 +81,7 @@ public final class Witnesses {
         Transactions.afterCommit(sql, () -> witnesses.rememberTransition(id, at));
     }
 
-    /** Makes the begin-call of this send the witness of the transaction of {@code sql}. Each later send looks for it. */
+    /** Makes the record that this send has begun the witness of the transaction of {@code sql}. Each later send looks for it. */
     public static void witnessSend(DSLContext sql, long inEpoch, UUID claimId) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
         Transactions.skipHeartbeat(sql);
@@ -107,7 +109,7 @@ public final class Witnesses {
         }
     }
 
-    // A new epoch forgets all witnesses, because they may be among the lost commits that the adoption has accepted.
+    // A new epoch forgets all witnesses, because they may be among the lost commits that an operator has accepted.
     private void advanceEpoch(long seen) {
         if (seen > epoch) {
             epoch = seen;
@@ -117,7 +119,7 @@ public final class Witnesses {
         }
     }
 
-    /** This process's row in {@code heartbeats}. */
+    /** The key of this process's row in {@code heartbeats}. */
     public String instance() {
         return instance;
     }
@@ -135,12 +137,15 @@ public final class Witnesses {
         return values;
     }
 
-    /** The heartbeat for a check. Its beat is higher than any before, confirmed or not. */
+    /** The heartbeat for the next periodic check of the database. Its beat is higher than any before, committed or not. */
     public synchronized Heartbeat nextHeartbeat() {
         return new Heartbeat(instance, ++lastIssuedBeat, epoch, Map.copyOf(transitions));
     }
 
-    /** Remembers the confirmed heartbeat of a check. A database loses its newest commits first, so this heartbeat now vouches for its transitions. */
+    /**
+     * Remembers the confirmed heartbeat of a check. A database loses its newest commits first, so the transitions before this heartbeat can
+     * be forgotten.
+     */
     public synchronized void confirm(Heartbeat heartbeat, long inEpoch) {
         heartbeat.transitions().forEach(transitions::remove);
         rememberBeat(inEpoch, heartbeat.beat());
@@ -166,7 +171,7 @@ public final class Witnesses {
             return;
         }
         long next;
-        // Drawn under the row's lock, so that beats rise in the order of their commits.
+        // The number is taken under the row's lock, so that beats rise in the order of their commits.
         synchronized (this) {
             next = ++lastIssuedBeat;
         }
@@ -180,7 +185,7 @@ public final class Witnesses {
         Transactions.afterCommit(sql, () -> rememberBeat(stored.epoch, next));
     }
 
-    // A command such as `verify` never checks, so nothing would look for its witnesses.
+    // A command such as `verify` runs no periodic checks, so it need not remember witnesses.
     private boolean hasStartedChecking() {
         return lastIssuedBeat > 0;
     }
@@ -190,23 +195,28 @@ public final class Witnesses {
         leaseEndNanos = startedNanos + lease.toNanos();
     }
 
-    /** Says that every instance has looked for its witnesses since the server started at that {@link #SERVER_START}, or has lost its lease. */
+    /**
+     * Records that since the server's start at this {@link #SERVER_START}, every instance has checked its witnesses or has stopped sending.
+     */
     public synchronized void allHaveChecked(long serverStart) {
         checkedServerStart = serverStart;
     }
 
-    /** Whether the server has started again since then, so that another instance may be about to miss a witness. */
+    /** Whether the server has restarted since {@link #allHaveChecked}, so that another instance may yet find one of its commits missing. */
     public synchronized boolean awaitsChecks(long serverStart) {
-        // The number creeps up by a second every sixteen million uses.
+        // One second of tolerance, because SERVER_START rises by one after every sixteen million calls of UUID_SHORT.
         return serverStart - 1 > checkedServerStart;
     }
 
-    /** Copies the number of recorded transfers out of the database. Throws {@code CommitUnknownException} if it cannot. */
+    /**
+     * Copies the number of recorded bank transfers to Temporal, so that a failover cannot lose one unnoticed. Throws
+     * {@code CommitUnknownException} if it cannot.
+     */
     public void publishTransfers() {
         transferPublisher.run();
     }
 
-    /** From now on this process needs a lease; one that it has is kept. {@code publisher} does what {@link #publishTransfers} says. */
+    /** From now on this process may send only after {@link #renewLease}. {@code publisher} implements {@link #publishTransfers}. */
     public synchronized void watchedBy(Runnable publisher) {
         transferPublisher = publisher;
         if (leaseEndNanos == null) {
@@ -215,7 +225,7 @@ public final class Witnesses {
         }
     }
 
-    /** Whether this process has lately seen that no other database has replaced its own. True if nothing watches that. */
+    /** Whether a recent check has shown that no other database has replaced this one. Always true in a process that runs no checks. */
     public synchronized boolean holdsLease() {
         return leaseEndNanos == null || leaseEndNanos - System.nanoTime() > 0;
     }

@@ -33,9 +33,9 @@ import java.util.stream.Stream;
  *   <li>the outcome of the current call
  * </ol>
  *
- * <p>An unverified observation is a hint: it never completes or fails a refund. But a hint that money moves turns
- * declined, not-sent and not-found into {@code Unknown}, so that a look-up comes next. It does not weaken a verified
- * failure, because a look-up would return that same failure.
+ * <p>An observation that is no proof is a hint: it never completes or fails a refund. But a hint that money moves turns declined, not-sent
+ * and not-found into {@code Unknown}, so that a look-up comes next. It does not weaken a proven failure, because a look-up would return
+ * that same failure.
  */
 public final class EvidenceFold {
 
@@ -71,7 +71,7 @@ public final class EvidenceFold {
      *
      * @param observations all that is stored about this refund
      * @param current the outcome of the deciding claim's own call; may also be among the observations
-     * @param failureIsFinal whether a refund that has failed can never pay under the same id, so that its success was the earlier
+     * @param failureIsFinal whether a refund that has failed can never pay under the same id, so that a failure overrides a success
      */
     public static ProviderOutcome fold(
             List<Observation> observations, ProviderOutcome current, boolean failureIsFinal) {
@@ -128,7 +128,8 @@ public final class EvidenceFold {
     }
 
     private ProviderOutcome declinedOrCurrent() {
-        // An operator ordered another send after a temporary decline. If that send did not leave, it is still due.
+        // An operator may have asked for another send after a temporary decline. If that send did not leave, it is
+        // still due.
         ProviderOutcome outcome = anyProof(Declined.class)
                 .filter(refusal ->
                         !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)

@@ -45,8 +45,8 @@ public final class ObservationLog {
             @Nullable String providerRefundId) {}
 
     /**
-     * Stores an observation and returns its id. It is verified if its origin is a proof and it was compared with a refund. A repeat fails
-     * with a duplicate key (MySQL error 1062).
+     * Stores an observation and returns its id. It counts as proof if its origin does and it belongs to a known refund. A repeat fails with
+     * a duplicate key (MySQL error 1062).
      *
      * @param origin its source must be a send, a look-up, an event or a settlement file
      * @param dedupKey the same for every repeat of this observation; unique per provider
@@ -84,8 +84,8 @@ public final class ObservationLog {
     }
 
     /**
-     * Locks the refund and stores the reply to its successful send, if that claim still holds it. Returns whether it does. A repeat fails
-     * as in {@link #append}.
+     * Locks the refund and stores the reply to a successful send, in one statement. Returns false, and stores nothing, if the send's claim
+     * no longer holds the refund. A repeat fails as in {@link #append}.
      */
     public static boolean appendSuccessIfHeld(DSLContext sql, CallResult result, Reply reply) {
         Money amount = reply.amount();

@@ -14,21 +14,21 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
 
     /** How much a report proves. */
     public enum Grade {
-        /** It only adds, and causes a look-up. */
+        /** Unconfirmed. The report can make money count as paid out, but never the reverse, and causes a look-up. */
         HINT,
-        /** It was true once. */
+        /** The report was true at some time, but a newer one may exist. */
         PROOF,
-        /** It is newer than every other proof. */
+        /** The report is true, and newer than every other proof. */
         CURRENT
     }
 
-    /** Of the account's webhooks. They are hints, to be looked up, unless the contract accepts them as proof. */
+    /** The origin of the account's webhooks. They are hints, to be looked up, unless the contract accepts them as proof. */
     public static Origin ofWebhooks(String provider, String account, ProviderContract contract) {
         Grade grade = contract.terms().webhookIsProof() ? Grade.PROOF : Grade.HINT;
         return new Origin(provider, account, Outflow.Source.EVENT, grade, contract.isFailureFinal());
     }
 
-    /** Of what the provider has answered when it was asked. */
+    /** The origin of the provider's answer to a look-up or to a read of a payment. */
     public static Origin ofLookUp(String provider, String account, ProviderContract contract, Grade grade) {
         return new Origin(provider, account, Outflow.Source.LOOKUP, grade, contract.isFailureFinal());
     }

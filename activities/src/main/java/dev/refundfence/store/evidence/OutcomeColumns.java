@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutcomeColumns {
 
-    /** The length of the column. */
+    /** The length of the column {@code detail}, in characters. */
     public static final int DETAIL_LENGTH = 500;
 
     private OutcomeColumns() {}

@@ -39,8 +39,8 @@ public final class DisputeInbox {
     }
 
     /**
-     * Sets or clears the caller's own mark. A dispute that the provider reports as open stays open. Returns the updated payment; empty if
-     * this caller has no such payment.
+     * Sets or clears the caller's own flag that the payment is disputed. A dispute that the provider reports as open stays open. Returns
+     * the updated payment; empty if this caller has no such payment.
      */
     public Optional<StoredPayment> mark(Scope scope, String paymentId, boolean disputed) {
         return change(scope, paymentId, payment -> Disputes.mark(payment, disputed));
@@ -75,8 +75,8 @@ public final class DisputeInbox {
     }
 
     /**
-     * An event that names no payment belongs to the payment that another event of its dispute names, whichever comes first.
-     * Returns whether it is news about a registered payment.
+     * Stores a dispute's webhook. One that names no payment belongs to the payment that another event of its dispute names, whichever comes
+     * first. Returns whether it is news about a registered payment.
      */
     boolean storeEvent(String provider, String account, Dispute event) {
         return transactions.write(sql -> {
@@ -85,7 +85,8 @@ public final class DisputeInbox {
                     ? event.providerPaymentIds()
                     : DisputeReports.paymentIds(sql, provider, account, event.id());
             LockedPayment.lock(sql, provider, account, ids);
-            // Even without a payment to lock, the report's row is now this transaction's first lock.
+            // The report's row counts as this transaction's first lock even if no payment was locked. Later locks must
+            // then not wait, which prevents deadlocks.
             LockedPayment.takeFirstLock(sql);
             if (!namesPayment) {
                 ids = DisputeReports.keep(sql, provider, account, event);
@@ -111,7 +112,10 @@ public final class DisputeInbox {
         return applied;
     }
 
-    /** Stores what a read of the payment has shown after {@code took}. Returns whether that was applied to a registered payment. */
+    /**
+     * Stores a dispute that a read of the payment has shown; {@code took} is that read's duration. Returns whether a registered payment was
+     * updated.
+     */
     boolean storeShown(String provider, String account, Dispute shown, Duration took) {
         return transactions.write(sql -> {
             LockedPayment.lock(sql, provider, account, shown.providerPaymentIds());
@@ -138,7 +142,8 @@ public final class DisputeInbox {
             LockedOutflow outflow =
                     LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
             boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
-            // The comparison hands over no line that a dismissal has answered, so this is a further chargeback.
+            // Operators have dismissed this dispute. The settlement comparison never passes on a line that they
+            // dismissed, so this line is a further chargeback, which counts again.
             if (outflow.row().getOverruled() && !outflow.outflow().counts() && !isReversal) {
                 outflow.set(OutflowStatus.NONE);
             }
@@ -148,7 +153,8 @@ public final class DisputeInbox {
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
                 Outflows.doubtCallersLosses(payment);
-                // The reversal may be for a part of a loss that we missed, or have a wrong id.
+                // The reversal matches no counted loss: we may have missed the loss, or the id is wrong. Read the
+                // payment to find out.
                 if (isReversal && !outflow.outflow().counts()) {
                     PaymentReads.request(payment);
                 }

@@ -50,7 +50,8 @@ public final class EvidenceInbox {
     /** The longest id that fits {@code dedup_key} after the account. Longer ids are hashed. */
     private static final int MAX_ID_LENGTH = 100;
 
-    // Their payment stays locked until the COMMIT, and others wait two seconds for a lock.
+    // Kept small, because the payment stays locked until the COMMIT, and other transactions wait only two seconds for a
+    // lock.
     private static final int CONFIRMATIONS_PER_TRANSACTION = 50;
 
     private final Transactions transactions;
@@ -70,7 +71,7 @@ public final class EvidenceInbox {
          */
         record Matched(long observationId, RefundRequest refund) implements InboxAnswer {}
 
-        /** Stored. It matches no known refund, but names a payment of ours, on which it counts until it is looked up. */
+        /** Stored. It matches no known refund, but names a payment of ours, whose balance it lowers until it is looked up. */
         record Outside(long observationId) implements InboxAnswer {}
 
         /** Stored, and it matches no known refund and no known payment. */
@@ -80,7 +81,7 @@ public final class EvidenceInbox {
         record SeenBefore() implements InboxAnswer {}
     }
 
-    /** For what providers without keys show. */
+    /** The store for the refunded totals that providers without idempotency keys show. */
     public RefundedTotals totals() {
         return new RefundedTotals(transactions);
     }
@@ -137,8 +138,8 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Takes a read's list as the proof of the succeeded refunds that were made outside, so that 300 of them need no 300 look-ups. It
-     * overrules no earlier proof, no decision of operators and no hint of a failure. Idempotent.
+     * Accepts a payment's list of refunds as proof of those that succeeded outside this application, so that 300 of them do not need 300
+     * look-ups. Overrules no earlier proof, no decision of operators and no report of a failure. Idempotent.
      */
     public void confirmListed(PaymentQuery query, ProviderContract contract, List<ProviderEvent> listed) {
         var origin = Origin.ofLookUp(query.provider(), query.account(), contract, Origin.Grade.PROOF);
@@ -171,7 +172,7 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Follows up a list that does not explain its payment's total. Idempotent.
+     * Handles a payment whose listed refunds do not explain its refunded total: see {@link ListedRefunds#followUp}. Idempotent.
      *
      * @param total null if it is unknown, or not above the list
      */
@@ -183,10 +184,10 @@ public final class EvidenceInbox {
         });
     }
 
-    /** Counts a provider's word about a payment's money, if the payment is ours, until the payment has been read. */
+    /** Stores a report that money may have left a payment of ours. It counts as unexplained money until the payment has been read. */
     public void store(Origin origin, PaymentHint hint) {
         transactions.write(sql -> {
-            // A total that equals our records writes nothing, so there is nothing to witness.
+            // A total that equals our records writes nothing, so no heartbeat is needed to detect its loss.
             if (!applyHint(sql, origin, hint)) {
                 Transactions.skipHeartbeat(sql);
             }
@@ -194,7 +195,10 @@ public final class EvidenceInbox {
         });
     }
 
-    /** Counts a payment that was never collected as unexplained money, now or once it is registered, until operators decide. */
+    /**
+     * Stores that a payment's money was never collected. It counts as unexplained money, also if it is registered later, until operators
+     * decide.
+     */
     public void store(Origin origin, WebhookMessage.Uncollected event) {
         transactions.write(sql -> {
             Outflows.uncollected(sql, origin.as(Origin.Grade.HINT), event);
@@ -202,7 +206,7 @@ public final class EvidenceInbox {
         });
     }
 
-    /** Ends what an {@link WebhookMessage.Uncollected} message has counted. Does nothing if none was stored. */
+    /** Undoes an earlier {@link WebhookMessage.Uncollected}, because the money was collected after all. Does nothing if none was stored. */
     public void store(Origin origin, WebhookMessage.Collected event) {
         transactions.write(sql -> {
             Outflows.collected(sql, origin.provider(), origin.account(), event);
@@ -218,8 +222,9 @@ public final class EvidenceInbox {
         for (LockedPayment payment : payments) {
             stored |= Outflows.hint(payment, origin, hint);
         }
-        // The read before a first send finds what was said about a payment before it was registered. But a provider
-        // whose webhooks are proof may have no such read, and a dispute is kept like those that name their result.
+        // The payment is not registered yet. Usually the read before its first send will find this money. But a
+        // provider whose webhooks are proof may have no such read, and a dispute must never be missed, so request a
+        // read for later.
         if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
@@ -240,7 +245,7 @@ public final class EvidenceInbox {
                 && transactions.read(
                         sql -> DisputeReports.paymentIds(sql, origin.provider(), origin.account(), dispute.id())
                                 .isEmpty())) {
-            // Listed among the orphans, so that people see it.
+            // No payment is known for this dispute. Store it as an unmatched report too, so that operators see it.
             String status = dispute.status().word();
             store(
                     origin,
@@ -252,7 +257,7 @@ public final class EvidenceInbox {
         return applied;
     }
 
-    /** The same for a dispute that a read of its payment has just shown after {@code took}. It is newer than all reports from before that read. */
+    /** Stores a dispute that a read of its payment has just shown, which overrides older reports. {@code took} is that read's duration. */
     public boolean storeShown(String provider, String account, Dispute dispute, Duration took) {
         return new DisputeInbox(transactions).storeShown(provider, account, dispute, took);
     }
@@ -297,7 +302,8 @@ public final class EvidenceInbox {
                 }
             }
         }
-        // Without a description, the hint only stands in for a refund that we cannot find: see ProviderEvent.
+        // If the webhook describes no refund, its hint about the payment is only a fallback for a refund that we cannot
+        // find (see ProviderEvent).
         if (event.reply().hint() != null && (reported != null || (refund == null && news == null))) {
             applyHint(sql, origin, event.reply().hint());
         }
@@ -305,8 +311,8 @@ public final class EvidenceInbox {
     }
 
     /**
-     * An event that describes no refund still puts the one that it names in doubt; null if our records do not count that one. For example,
-     * Adyen reverses a refund under a key that a failover has lost.
+     * For a webhook that only names a refund id: a report of unknown status, which causes a look-up; null unless our records count that
+     * refund as paid out. For example, Adyen reverses a refund under a key that a failover has lost.
      */
     private static @Nullable ReportedRefund changeOfCountedRefund(
             DSLContext sql, Origin origin, ProviderEvent.About about) {
@@ -317,7 +323,7 @@ public final class EvidenceInbox {
                 : null;
     }
 
-    /** The event keeps what it reports, for the refund that it may be matched to later. */
+    /** Stores an event that matches no refund, with its reported outcome, because it may be matched to a refund later. */
     static long appendUnmatched(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         ReportedRefund reported = event.refund();
         ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
@@ -364,8 +370,8 @@ public final class EvidenceInbox {
     private static @Nullable Long jobPaidBy(DSLContext sql, Origin origin, String providerRefundId) {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
-            // Example: the old system and we were both asked for one key. If the old system's refund fails, ours has
-            // not.
+            // This outflow was assigned to our refund, but we did not send it: for example, the caller's old system
+            // paid the same request. Its failure must then not be taken for the failure of our own send.
             boolean isAnothersSend = outflow.getAssigned() && outflow.getBookedAt() == null;
             return Outflows.isLinkTrusted(outflow) && !isAnothersSend ? outflow.getJobId() : null;
         }

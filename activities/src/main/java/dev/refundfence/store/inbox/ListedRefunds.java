@@ -32,20 +32,21 @@ final class ListedRefunds {
 
     private ListedRefunds() {}
 
-    /** Has the confirmed refunds polled that the list lacks, and counts the rest of the total. */
+    /** Schedules polls of the confirmed refunds that the list lacks, and counts the unexplained rest of the total as money paid out. */
     static void followUp(
             LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         Set<String> ids =
                 listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
         Cases.watchOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
         if (total == null || payment.books().isDecided(total.refunded())) {
-            // Otherwise each read would undo the operators' decision, and the refund could never be sent.
+            // Operators may have decided on this very total. Counting it again at each read would block the refund for
+            // ever.
             return;
         }
         Money refunded = total.refunded();
         if (refunded != null && payment.books().unexplained(refunded.minor()) == 0) {
-            // The short list stops the send by itself, and operators can overrule that. A request for a read would
-            // come back with each read.
+            // Our records explain the total, so only schedule a read. The incomplete list already stops the send, which
+            // operators can overrule; a blocking request for a read would return with each read, and they could not.
             PaymentReads.schedule(payment);
         } else {
             Outflows.hint(payment, origin, total);
@@ -53,8 +54,8 @@ final class ListedRefunds {
     }
 
     /**
-     * Those that are not proven already, except failures of which we never heard. An entry under the key of an open send is among them,
-     * because somebody else may have used that key.
+     * The entries whose status is not yet proven in our records. A failed refund that we never heard of is left out, unless it has the key
+     * of one of our open sends.
      */
     static List<ProviderEvent> news(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
         Set<String> sends = sql.select(REFUND_JOBS.PROVIDER_KEY)
@@ -77,8 +78,8 @@ final class ListedRefunds {
         return listed.stream()
                 .filter(event -> {
                     ReportedRefund reported = event.refund();
-                    // Some providers list the requests that they refused. One of ours may fail before its success
-                    // arrives.
+                    // Some providers also list the requests that they refused. A failure under the key of an open send
+                    // is kept, because it may arrive before the send's reply.
                     if (reported == null) {
                         return true;
                     }
@@ -99,7 +100,9 @@ final class ListedRefunds {
                 && reported.providerPaymentIds().contains(payment.providerPaymentId());
     }
 
-    /** Leaves an outflow to its own look-up if a proof, a hint of a failure, an operator or one of our refunds already has a say in it. */
+    /**
+     * Records the entry as proof, unless its outflow already has a proof, a reported failure, an operator's decision or one of our refunds.
+     */
     static void confirm(DSLContext sql, Origin origin, ProviderEvent event) {
         ReportedRefund reported = Objects.requireNonNull(event.refund());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());

@@ -26,8 +26,8 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 
 /**
- * Matches orphans to refunds that have become known since, by our key or by the provider's id. An orphan was never
- * compared with a refund, so it counts only as a hint and causes a look-up. Thread-safe.
+ * Matches <em>orphans</em>, the provider reports that matched no refund when they came, to refunds that have become known since, by our key
+ * or by the provider's id. An orphan was never compared with a refund, so it counts only as a hint and causes a look-up. Thread-safe.
  */
 public final class OrphanMatcher {
 

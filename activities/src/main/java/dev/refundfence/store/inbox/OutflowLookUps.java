@@ -48,8 +48,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims and concludes the look-ups of outflows (docs/explanation/outflows.md). A claim is fenced like a refund's. If its holder dies or gets a
- * {@link CommitUnknownException}, the look-up is due again when the lease ends. Thread-safe, also across processes.
+ * Claims the look-ups of outflows, and stores their results. An outflow is any money that left a payment, such as a refund or a chargeback
+ * (docs/explanation/outflows.md). A claim is fenced like a refund's. If its holder dies or gets a {@link CommitUnknownException}, the
+ * look-up is due again when the lease ends. Thread-safe, also across processes.
  */
 public final class OutflowLookUps {
 
@@ -64,7 +65,7 @@ public final class OutflowLookUps {
         this.lease = lease;
     }
 
-    /** The reads of payments, under the same lease. */
+    /** The store that claims reads of payments, with the same lease. */
     public PaymentReads reads() {
         return new PaymentReads(transactions, lease);
     }
@@ -73,9 +74,9 @@ public final class OutflowLookUps {
      * The right to look one outflow up and to write the result.
      *
      * @param attempt the fencing token
-     * @param origin of what the look-up shows, while the claim is the newest
+     * @param origin the origin of what the look-up shows, as long as no newer claim exists
      * @param payment null while it is not known or not registered
-     * @param order of the refund that it pays; null if it pays none
+     * @param order the call data of our refund that the outflow pays; null if it pays none
      */
     public record Claim(
             Outflow outflow,
@@ -160,12 +161,13 @@ public final class OutflowLookUps {
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, origin, dedupKey, shown);
                 if (reported.status() == Status.FAILED && contract.terms().readsPayment()) {
-                    // Somebody may now pay it another way, so find out first whether it failed because of other money.
+                    // Somebody may now pay the customer another way. First read the payment, because the refund may
+                    // have failed for the reason that other money has already paid the customer.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
                     Outflows.hint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
                 }
             } else if (changed && payment != null) {
-                // Nothing is kept about other payments' refunds beyond their first report.
+                // A refund of a payment that is not ours gets no observation beyond its first report.
                 EvidenceInbox.appendUnmatched(sql, origin, dedupKey, shown);
             }
             return true;
@@ -214,7 +216,8 @@ public final class OutflowLookUps {
             if (outflow.kind() == Outflow.Kind.REFUND) {
                 return statusFromTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
             }
-            // Money that the read explains counts under its own name now, so the unexplained outflow is reversed.
+            // Once the read names the refund or dispute behind unexplained money, that has its own outflow. The
+            // unexplained outflow is then reversed, so that the money does not count twice.
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.refunds() == PaymentRead.Refunds.EXPLAINED
@@ -229,7 +232,10 @@ public final class OutflowLookUps {
         });
     }
 
-    /** For example, a send is refused as "already refunded". A read that lists no refund and no dispute does not explain that. */
+    /**
+     * Whether the read lists the refund or dispute behind this unexplained outflow. For example, a send is refused as "already refunded"; a
+     * read that lists no refund and no dispute does not explain that.
+     */
     private static boolean readExplains(
             List<ProviderEvent> refunds, List<Dispute> disputes, Outflow unexplained, String providerPaymentId) {
         if (unexplained.source() != Outflow.Source.BANK) {
@@ -246,7 +252,10 @@ public final class OutflowLookUps {
                         || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
     }
 
-    /** At a provider without keys, a total that covers our records proves each refund in them. A lower total puts each in doubt. */
+    /**
+     * At a provider without keys, a refunded total that covers our records proves each refund in them. A lower total makes each one
+     * unconfirmed.
+     */
     private static OutflowStatus statusFromTotal(
             LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
         Outflow outflow = locked.outflow();
@@ -257,7 +266,8 @@ public final class OutflowLookUps {
                 || (isTotalStable && outflow.isConfirmed() && total.minor() >= booked)) {
             return status.shown(Status.SUCCEEDED, true, contract, locked.now());
         }
-        // A file's line is no further money if our records account for the whole total.
+        // An unconfirmed refund, such as a settlement file's line, does not exist if our other records explain the
+        // whole total.
         if (isTotalStable && !outflow.isConfirmed() && total.minor() == booked) {
             return status.notFound(outflow.source().isRefutable(), contract, locked.now());
         }
@@ -270,7 +280,7 @@ public final class OutflowLookUps {
         write(claim, null, locked -> locked.outflow().status().noRefund(ofAnotherPayment, locked.now()));
     }
 
-    /** Ends a look-up that has not shown the outflow. Only {@code NotFound} counts as a denial. */
+    /** Ends a look-up that has not shown the outflow. Only {@code NotFound} is evidence that the outflow does not exist. */
     public void writeUnshown(Claim claim, ProviderOutcome outcome) {
         ProviderContract contract = claim.contract();
         write(claim, outcome, locked -> {
@@ -309,7 +319,10 @@ public final class OutflowLookUps {
         });
     }
 
-    /** {@code outcomeIfNotShown}: how the look-up ended; null if it showed the outflow. */
+    /**
+     * Stores the status, and schedules the next look-up if one can help. {@code outcomeIfNotShown} is null if the look-up showed the
+     * outflow.
+     */
     private static void setStatusAndNextLookUp(
             LockedOutflow outflow, OutflowStatus status, @Nullable ProviderOutcome outcomeIfNotShown, ProviderContract contract) {
 
@@ -318,7 +331,8 @@ public final class OutflowLookUps {
         outflow.set(status);
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());
-        // Nobody has a case for an outflow without a payment, so only an answer ends its look-ups.
+        // Operators are not asked about an outflow without a payment, so its look-ups end only once the provider
+        // answers.
         boolean staysOrphan = outflow.row().getScope() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Brings a payment's books up to the total that a provider without keys has shown. Thread-safe. */
+/** Updates a payment's records from its refunded total, which is all that a provider without idempotency keys may show. Thread-safe. */
 public final class RefundedTotals {
 
     private static final int RANDOM_SUFFIX_LENGTH = 13;
@@ -30,11 +30,11 @@ public final class RefundedTotals {
     }
 
     /**
-     * Records what the total has beyond our records as refunded outside. While one of our refunds has the turn, the rise is for that refund's
-     * look-up to judge. While a refund is pending, it may yet fall again. Idempotent.
+     * Records the part of the total that exceeds our records as refunded outside this application. Does nothing while one of our own sends
+     * may explain the rise, or while a refund is pending, because the total may then fall again. Idempotent.
      *
      * @param captured the payment's amount as the provider has shown it
-     * @return whether the total now equals our records, and nothing is on its way
+     * @return whether the total now equals our records, and no refund is pending
      */
     public boolean count(PaymentQuery query, Money captured, RefundedTotal total) {
         return transactions.run(sql -> {
@@ -63,7 +63,7 @@ public final class RefundedTotals {
         });
     }
 
-    // The same proof would not count again under that id.
+    // An outflow that no longer counts would ignore the same proof under its old id, so the rise then gets a new id.
     private static boolean isDismissed(PaymentBooks books, String id) {
         return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.counts());
     }

@@ -44,8 +44,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which of the waiting work may go out now (docs/explanation/dispatcher.md). An admission reserves permits of the provider's rate
- * limit and marks the refund for a short while. It grants no right to send, so a fault here costs time and never money.
+ * Decides which due refunds and look-ups may call their provider now (docs/explanation/dispatcher.md). Such an <em>admission</em> reserves
+ * permits, one for each HTTP request, from the provider's rate limit, and expires unless a worker claims the refund in time. It grants no
+ * right to send, so a bug here costs time and never money.
  *
  * <p>One thread calls {@link #admitDueWork}; the other methods are thread-safe. Any number of instances may run at once.
  */
@@ -53,8 +54,8 @@ public final class Admissions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Admissions.class);
 
-    // Unclaimed admissions go out together when a stalled Temporal resumes, so their permits are limited to this many
-    // seconds of the rate limit: 15 permits at 25 requests a second.
+    // If Temporal stalls and then resumes, all admitted refunds are sent at once. To keep that burst small, admissions
+    // that no worker has claimed may hold only this many seconds of the rate limit: 15 permits at 25 requests a second.
     private static final double MAX_UNCLAIMED_SECONDS = 0.6;
     // At least two, so that one stuck workflow does not stop a provider with a low limit.
     private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
@@ -76,12 +77,12 @@ public final class Admissions {
     private final Map<String, ProviderState> providers;
     private volatile boolean closed;
 
-    /** A provider as this instance is configured for it. */
+    /** A configured provider with its merchant account. */
     public record Account(String provider, String account, ProviderContract contract) {}
 
-    /** What a round has admitted. */
+    /** A piece of work that has been admitted. */
     public sealed interface Work {
-        /** What is reserved for its call. */
+        /** The share of the rate limit that is reserved for this work's call. */
         Permits permits();
     }
 
@@ -95,7 +96,7 @@ public final class Admissions {
             implements Work {}
 
     /**
-     * An outflow to look up, or a payment to read. Report the end with {@link #lookedUp}.
+     * A look-up of an outflow (a refund or dispute at the provider), or a read of a payment. Report its end with {@link #lookedUp}.
      *
      * @param outflowId null for a read of the payment
      * @param scope null, like {@code paymentId}, for an outflow whose payment is not known
@@ -105,7 +106,9 @@ public final class Admissions {
             @Nullable String scope,
             @Nullable String paymentId,
             Permits permits) implements Work {
-        /** Each subject has one look-up at a time, so that a payment with 300 due outflows takes one turn. */
+        /**
+         * The payment, or the outflow if its payment is unknown. A subject has one look-up at a time, even if 300 of its outflows are due.
+         */
         String subject() {
             return scope == null ? String.valueOf(outflowId) : scope + "/" + paymentId;
         }
@@ -162,7 +165,10 @@ public final class Admissions {
         }
     }
 
-    /** One round for all providers. Throws only if the queues cannot be read, and has then admitted nothing. */
+    /**
+     * Admits as much due work as each provider's rate limit allows. Throws only if the queues cannot be read, and has then admitted
+     * nothing.
+     */
     public List<Work> admitDueWork() {
         List<Round> rounds = transactions.read(sql -> {
             List<WorkQueue> queues = WorkQueue.readAll(sql);
@@ -210,7 +216,7 @@ public final class Admissions {
         }
     }
 
-    /** One provider's part of a round. */
+    /** One provider's part of one call of {@link #admitDueWork}. */
     private final class Round {
         private final ProviderState provider;
         private final String name;
@@ -278,8 +284,8 @@ public final class Admissions {
             boolean balanceIsInRange = due.isEmpty()
                     ? heldPermits >= 0 && heldPermits <= 2 * reserve && (heldPermits >= reserve * 3 / 4 || !shared.hasRoom())
                     : heldPermits == 0;
-            // TokenBucket.of caps a debt. The capped debt must be stored, or a longer stored one would keep it at the
-            // cap until all of that had passed.
+            // TokenBucket caps a debt of permits at about ten seconds. Store the capped value: a stored debt of an hour
+            // would otherwise be read as ten seconds again and again, and block the provider for the whole hour.
             if (!balanceIsInRange || !selection.admissible().isEmpty() || shared.isAtLongestDebt()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }
@@ -294,7 +300,10 @@ public final class Admissions {
             return selection.admitted;
         }
 
-        /** Settles this instance's balance, admits what fits, and keeps a reserve if nothing is left waiting. */
+        /**
+         * Moves this instance's held or owed permits into the shared bucket, admits what fits, and takes a reserve if nothing is left
+         * waiting.
+         */
         private TransactionResult<Selection> admit(DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
             Transactions.skipHeartbeat(sql);
             Selection selection = new Selection(shared.minus(-heldPermits));
@@ -435,8 +444,8 @@ public final class Admissions {
         }
 
         /**
-         * The newest first in one round and the oldest in the next. So the look-ups for a large settlement file do not delay
-         * the one for a new webhook, and a stream of webhooks does not starve the file's.
+         * Reads due look-ups, the newest first in one round and the oldest in the next. So the look-ups for a large settlement file do not
+         * delay the one for a new webhook, and a stream of webhooks does not starve the file's.
          */
         private List<Work> readDueLookUps(DSLContext sql, WorkQueue queue, int size) {
             provider.newestLookUpsFirst = !provider.newestLookUpsFirst;
@@ -491,10 +500,10 @@ public final class Admissions {
     }
 
     /**
-     * Admits a refund that is not stored yet, if nothing waited at the last round and this instance holds the permits. Marks the row,
-     * and runs no statement.
+     * Lets a new refund skip the queue, if nothing waited in the last round and this instance holds enough permits. Only changes
+     * {@code row}, which is not inserted yet, and runs no SQL.
      *
-     * @return the permits, which the caller gives back if its transaction does not commit; null if the refund must queue
+     * @return the permits, which must be given back if the transaction does not commit; null if the refund must queue
      */
     public @Nullable Permits admitAtOnce(RefundJobsRecord row, boolean hasEarlierRefunds) {
         ProviderState provider = providers.get(row.getProvider());
@@ -513,7 +522,7 @@ public final class Admissions {
         return permits;
     }
 
-    /** Returns permits that no request will use. */
+    /** Returns unused permits to this instance's balance. */
     public void giveBack(Permits permits) {
         balances.giveBack(permits);
     }

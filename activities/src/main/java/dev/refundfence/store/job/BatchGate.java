@@ -2,13 +2,15 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.core.Worded;
 
-/** What a refund's batch says about its send. The dispatcher, the claim and begin-call all read this from the batch's row. */
+/** Whether a refund's batch lets the refund be sent. The dispatcher, the claim and begin-call all read this from the batch's row. */
 public enum BatchGate implements Worded {
     /** The refund has no batch, or its batch lets it be sent. */
     OPEN,
-    /** No send begins, unless an earlier one may have paid. That also holds after a loss of commits, which may include a pause or a cancel. */
+    /**
+     * The batch is paused, or a failover may have lost its pause or cancel. Only a refund whose earlier send may have paid is sent again.
+     */
     PAUSED,
-    /** A refund that was never sent is cancelled, and one whose sends have paid nothing fails. */
+    /** The batch is cancelled. Its unsent refunds are cancelled, and those whose sends have paid nothing fail. */
     CANCELLED;
 
     /** SQL for the gate's word, where {@code b} is {@code batches} and {@code i} is {@code database_identity}. */

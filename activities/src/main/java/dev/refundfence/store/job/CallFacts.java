@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the {@link SendFacts} of a claimed refund. For the usual refund that takes no statement besides its lock and its history. */
+/** Collects the {@link SendFacts} on which {@link SendRules} allow or refuse a claimed refund's call. Usually needs no further SQL. */
 final class CallFacts {
 
     private CallFacts() {}
@@ -29,7 +29,7 @@ final class CallFacts {
     /**
      * @param contract null if this process is not configured for the refund's account
      * @param beginWithin how long after its claim a call may begin
-     * @param readVersion the payment's before {@code read} began. The read counts only if that is unchanged
+     * @param readVersion the payment's {@code read_version} before {@code read} began; {@code read} is ignored if the version has changed
      */
     static SendFacts read(
             LockedRefund refund,
@@ -72,8 +72,8 @@ final class CallFacts {
     }
 
     /**
-     * The causes of the reviews that operators answered with a send. Such a send overrules no cause that they were not shown, and a stop
-     * from before a correction of the payment's id has shown them another payment.
+     * The stop reasons that sent the refund to review, and that operators overruled with {@code send_again}. Stops from before a correction
+     * of the payment's provider id are left out, because the operators then judged a different payment.
      */
     private static Set<StopReason> overruledStopReasons(LockedRefund refund) {
         Instant correctedAt = refund.payment.row.getIdCorrectedAt();
@@ -91,7 +91,10 @@ final class CallFacts {
                 .fetchSet(row -> StopReason.of(row.value1()));
     }
 
-    /** What to ask the provider. While a refund is unplaced the refunds are listed, because an unreported return could hide it in the total. */
+    /**
+     * The query for reading the refund's payment at the provider. If a refund was reported without its payment, the query omits our known
+     * total, which forces a full list: a total alone hides that refund if another of the same amount has come back.
+     */
     static PaymentQuery query(LockedRefund refund, SendFacts.Unplaced unplaced) {
         Long known = unplaced == SendFacts.Unplaced.NONE ? refund.books().refundedAtProvider() : null;
         return Balances.payment(refund.payment.row)

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores call results for {@link FencedCalls}, in the caller's transaction. */
+/** Stores the results of provider calls for {@link FencedCalls}, in its transaction. */
 record CallResults(Function<String, @Nullable ProviderContract> contracts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
@@ -41,7 +41,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return storeSuccessfulSend(sql, result) ? Stored.IN_TIME : store(LockedRefund.lock(sql, result.key()), result);
     }
 
-    /** The holder's own success needs one statement. Its claim gets the outcome when it ends. */
+    /** Fast path: stores a successful send in one statement, if its claim still holds the refund. Returns false in every other case. */
     private static boolean storeSuccessfulSend(DSLContext sql, CallResult result) {
         Reply reply = result.reply();
         boolean stored = result.kind() == NextAction.SEND
@@ -84,7 +84,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (result.reply() != null) {
             storeAndApplyReply(refund, result, result.reply(), late);
         }
-        // What was booked meanwhile may turn out not to be our send.
+        // This send has paid nothing, so a provider's refund that was attributed to it meanwhile may be somebody
+        // else's.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
             refund.payment.recount();
@@ -116,7 +117,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 replayedAttempt);
     }
 
-    /** Without keys, a late reply and the difference can both show our one send, under the provider's id and under a local one. The first name stays. */
+    /**
+     * At a provider without idempotency keys, one send can be reported twice: by its late reply under the provider's id, and by a rise of
+     * the payment's refunded total under an id of our own. Both get the id that was stored first, so that they count as one refund.
+     */
     private CallResult withFirstRefundId(LockedRefund refund, CallResult result) {
         ProviderContract contract = contracts.apply(refund.row.getProvider());
         if (contract == null
@@ -182,14 +186,14 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.Observed(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-            // The holder's own reply need not be marked unread: the next write evaluates all evidence, and no send can
-            // come before it.
+            // Only a late reply is marked as unread. A timely one is evaluated by its own claim's write, before any
+            // other send.
             EvidenceRule.arrived(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
-        // The holder's own success is counted by its fenced write, and until then the reservation stands for it. But
-        // a hint causes a read of the payment, which may come before that write and must know this refund.
+        // A timely success becomes an outflow in the fenced write; until then the reservation covers its amount. With a
+        // hint it is recorded now, because the hint causes a read of the payment, which may come before that write.
         if (late || !succeeded || hint != null) {
             EvidenceRule.count(refund, result.outcome(), reply, origin);
         }

@@ -5,8 +5,8 @@ import dev.refundfence.rules.Cause;
 import dev.refundfence.rules.DatabaseTrust;
 
 /**
- * When a refund can be cancelled. A cancel that only the {@link DatabaseTrust} prevents is remembered. A later claim carries it out, or
- * operators do with {@code confirm_nothing_moved}.
+ * Cancels refunds that were never sent. After a failover the database may have lost a send ({@link DatabaseTrust}), so a cancel is then
+ * only stored as requested. A later claim completes it once look-ups show no send, or operators do with {@code confirm_nothing_moved}.
  */
 public final class CancelRule {
 
@@ -20,17 +20,17 @@ public final class CancelRule {
                 && refund.facts().trust().allowsCancel();
     }
 
-    /** Closes a refund that {@link #allows} it. */
+    /** Closes the refund as cancelled. Check {@link #allows} first. */
     public static void cancel(LockedRefund refund) {
         boolean isWithBatch = refund.history().batch() == BatchGate.CANCELLED;
         String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getScope();
         Transitions.apply(refund, Cause.CANCELLED, actor, "no send was begun");
     }
 
-    /** Cancels a refund of a cancelled batch if that is safe, or else remembers the cancel. Returns whether it wrote anything. */
+    /** Cancels a refund of a cancelled batch if that is safe, or else stores the cancel as requested. Returns whether it wrote anything. */
     public static boolean cancelWithBatch(LockedRefund refund) {
-        // The dispatcher has never started its workflow, and 100,000 runs that only read a closed row would delay other
-        // refunds.
+        // This refund has never had a workflow, so none needs waking. Otherwise cancelling a batch of 100,000 would
+        // start 100,000 runs that only read a closed row, and delay other refunds.
         if (allows(refund)
                 && refund.row.getAttempt() == 0
                 && refund.row.getPermits() == 0
@@ -40,7 +40,10 @@ public final class CancelRule {
         return carryOut(refund) || remember(refund);
     }
 
-    /** Keeps an open refund without a recorded send from being sent, if the database is in doubt. Returns whether it did. */
+    /**
+     * Sets {@code cancel_requested}, which blocks every send, on an open refund whose send a failover may have lost. Returns whether it
+     * did.
+     */
     public static boolean remember(LockedRefund refund) {
         if (refund.state().isClosed()
                 || refund.row.getFirstSentAt() != null
@@ -54,7 +57,7 @@ public final class CancelRule {
         return true;
     }
 
-    /** Carries out a remembered cancel, if there is one and that is safe now. Returns whether it did. */
+    /** Completes a requested cancel, if there is one and the refund is now known to be unsent. Returns whether it did. */
     static boolean carryOut(LockedRefund refund) {
         boolean due = refund.history().isCancelRequested() && allows(refund);
         if (due) {

@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies evidence in the transaction that stores it. What it says about money goes to its outflow at once. An open refund only
- * becomes due for a claim, and the evidence stays unread until that claim's write has evaluated it.
+ * Applies a provider's report in the transaction that stores it. The outflow (our record of the money that moved) is updated at once. An
+ * open refund does not change its outcome here: it becomes due, and the report stays unread until the next claim's write evaluates it.
  */
 public final class EvidenceRule {
 
@@ -46,14 +46,14 @@ public final class EvidenceRule {
 
     private EvidenceRule() {}
 
-    /** Applies an observation that this transaction has stored or matched. */
+    /** Marks a newly stored or matched observation as unread and makes its refund due, unless it cannot affect the refund's outcome. */
     public static void arrived(LockedRefund refund, Observation observation) {
         if (!canAffectOutcome(refund, observation)) {
             return;
         }
         markUnread(refund, observation);
         if (refund.holder() != null) {
-            // The holder's write will evaluate it.
+            // A worker has claimed the refund, and its write will evaluate the observation.
             return;
         }
         judgeAgain(refund, "evidence came that bears on the outcome");
@@ -104,8 +104,8 @@ public final class EvidenceRule {
     }
 
     /**
-     * Whether this report and an earlier one show the same refund as paid, and as failed in a way that allows a send under a new key. Such
-     * a failure is a refusal and not a return, so the two contradict each other whatever their dates are.
+     * Whether one report shows a provider's refund as paid, and another as refused for a cause such as a low balance. A refusal means that
+     * the money never left, so unlike a return it contradicts the success whatever their dates are.
      */
     private static boolean isRefusedAndPaid(
             LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
@@ -132,7 +132,9 @@ public final class EvidenceRule {
                 && (row.getReversedAt() == null || reported.madeBy().isAfter(row.getReversedAt()));
     }
 
-    /** A settlement file may list a return under a new id and our key. The outflow that the refund is booked as is then in doubt. */
+    /**
+     * A settlement file may list returned money under a new id with our key. That is a hint that the refund's booked outflow has failed.
+     */
     private static void hintThatBookedRefundFailed(LockedRefund refund, String returnId, Origin origin) {
         String booked = refund.row.getProviderRefundId();
         if (refund.state() == RefundState.SUCCEEDED
@@ -144,7 +146,7 @@ public final class EvidenceRule {
         }
     }
 
-    /** Counts what a reply or an event says about this refund, where no adapter has described the provider's refund. */
+    /** Applies a reply or webhook to this refund's outflows, if the adapter has supplied only an outcome and no {@link ReportedRefund}. */
     public static void count(LockedRefund refund, ProviderOutcome outcome, Reply reply, Origin origin) {
         Money requested = Jobs.amount(refund.row);
         ReportedRefund reported = ReportedRefund.of(outcome, requested);
@@ -164,15 +166,15 @@ public final class EvidenceRule {
                     List.of(),
                     reply.amount(),
                     outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
-            // It does not revive a proven failure, because a reply about that very failure reads the same.
+            // Marked as "failure is final", so that this unclear reply cannot make a proven failed refund count again.
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             count(refund.sql, refund, unclear, hint, outcome);
         }
     }
 
     /**
-     * Saves a changed outflow. If it was the last confirmed outflow of a succeeded refund, that refund is
-     * returned.
+     * Saves a changed outflow. If it has failed and was the last confirmed outflow of a succeeded refund, the refund becomes
+     * {@code returned}.
      *
      * @param locked the refund that this transaction has locked; null if none
      * @param code why the money came back, for the caller
@@ -208,7 +210,9 @@ public final class EvidenceRule {
         }
     }
 
-    /** Operators may have typed the id of another refund, whose webhooks and settlement lines must not be matched to this one. */
+    /**
+     * Replaces a provider refund id that only operators have entered. It may be another refund's, whose webhooks must not match this one.
+     */
     private static void releaseUnprovenId(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (refund.outflows().stream()
@@ -218,7 +222,6 @@ public final class EvidenceRule {
         }
     }
 
-    /** Marks all evidence as read. */
     static void markRead(LockedRefund refund) {
         if (!refund.history().unread().isEmpty()) {
             refund.sql
@@ -238,8 +241,8 @@ public final class EvidenceRule {
     }
 
     /**
-     * Whether a repeated entry of a list is news: nobody doubts the refund, and the provider has proven nothing, or an end that the entry
-     * denies. Or operators have given it another amount since. Reads without a lock.
+     * Whether an entry of the provider's refund list that was stored before must be applied again. Without an open hint, it must if the
+     * provider has proven nothing, or a different final status. With one, it must if operators set another amount. Reads without a lock.
      */
     public static boolean isNewsAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
         OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());

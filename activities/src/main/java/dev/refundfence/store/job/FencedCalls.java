@@ -72,12 +72,11 @@ public final class FencedCalls {
      * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
      * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for the write that follows.
      *
-     * <p>After {@code ReadFirst} nothing is stored. The caller reads the payment at the provider, and begins again with the answer.
+     * <p>After {@code ReadFirst} nothing is stored. Read the payment at the provider, and call this again with the answer.
      *
      * @param read {@link PaymentRead#NONE} at first
      * @param readVersion as in the {@code ReadFirst} that asked for {@code read}
-     * @param request renders the request text; must be pure. Returns null if the stored request does not match the
-     *     order
+     * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
      * @throws IllegalStateException if the claim was granted for the other kind of call
      */
     public BeginAnswer begin(
@@ -141,8 +140,8 @@ public final class FencedCalls {
     }
 
     /**
-     * Judges the payment's total that this claim's look-up has read. The fence shows that the refund still had the turn at that read, so a
-     * superseded claim gets no result.
+     * At a provider without idempotency keys, derives this look-up's outcome from the payment's refunded total. Empty if the claim was
+     * superseded, because another refund of the payment may then have changed the total.
      */
     public Optional<CallResult> judge(Fence fence, long capturedMinor, RefundedTotal total) {
         return transactions.write(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
@@ -153,7 +152,7 @@ public final class FencedCalls {
                         Objects.requireNonNull(contracts.apply(refund.row.getProvider())))));
     }
 
-    /** What a look-up at a provider without keys asks; null if the claim was superseded. */
+    /** The query for a look-up at a provider without idempotency keys, which reads the payment; null if the claim was superseded. */
     public @Nullable PaymentQuery paymentToRead(Fence fence) {
         return transactions
                 .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
@@ -176,7 +175,8 @@ public final class FencedCalls {
         }
         ProviderContract contract = Objects.requireNonNull(contract(refund.row));
         if (contract.goesByDifference()) {
-            // The baseline gives the refund the turn.
+            // Store the payment's refunded total before the send, for look-ups to compare with. Storing it also blocks
+            // the payment's other refunds until this one has an outcome.
             RefundedTotal baseline =
                     Objects.requireNonNull(((PaymentRead.Shown) read).total(), "the adapter must show the total");
             refund.claim.setRefundedMinor(baseline.minor());
@@ -190,11 +190,11 @@ public final class FencedCalls {
 
     /** The effect of storing a call result. */
     public enum Stored {
-        /** Its claim still holds the refund. */
+        /** The call's claim still holds the refund. */
         IN_TIME,
-        /** Its claim had already ended, so it was applied like any other evidence. */
+        /** The call's claim had already ended, so the result was applied like a webhook or any other evidence. */
         LATE,
-        /** It was stored before. */
+        /** The same result was stored before. */
         SEEN_BEFORE,
         /** The database has lost the refund: see {@link #storeOrphan}. */
         NO_REFUND
@@ -208,7 +208,8 @@ public final class FencedCalls {
         try {
             return transactions.write(sql -> {
                 Stored stored = new CallResults(contracts).store(sql, result);
-                // Nobody is told of it before the holder's write, which has a witness.
+                // No heartbeat is needed: nobody learns of this result before the claim's write, whose loss would be
+                // noticed.
                 if (stored == Stored.IN_TIME) {
                     Transactions.skipHeartbeat(sql);
                 }
@@ -220,7 +221,7 @@ public final class FencedCalls {
     }
 
     /**
-     * Stores the reply for a lost refund as an orphan, which is matched if the caller repeats its request. Idempotent.
+     * Stores the reply for a refund that a failover has lost. It is matched to the refund if the caller repeats its request. Idempotent.
      */
     public void storeOrphan(CallOrder order, CallResult result) {
         if (result.reply() == null) {

@@ -89,7 +89,7 @@ public final class FencedWrites {
         return answer;
     }
 
-    /** The outflow to be booked pays another refund. Rolls the transaction back. */
+    /** The provider's refund that would complete this refund already belongs to another refund. Rolls the transaction back. */
     private static final class OutflowOfAnotherRefundException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -136,7 +136,10 @@ public final class FencedWrites {
         return RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
     }
 
-    /** All evidence in one outcome, without the hints that their outflows' look-ups have refuted. */
+    /**
+     * Combines the refund's evidence into one outcome. Unconfirmed reports are left out if a look-up has shown that their money did not
+     * move.
+     */
     private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         List<Observation> observations = history.ofPresentKey();
@@ -164,7 +167,10 @@ public final class FencedWrites {
         return EvidenceFold.fold(observations, current, contract.isFailureFinal());
     }
 
-    /** Evidence causes at most one look-up per polling interval, and none before the provider's Retry-After. */
+    /**
+     * The earliest time for a look-up that new evidence causes: at most one per polling interval, and none before the provider's
+     * Retry-After.
+     */
     private static Instant notBefore(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         RefundHistory.Claim claim = history.claims().getLast();
@@ -215,7 +221,10 @@ public final class FencedWrites {
         return decision.text();
     }
 
-    /** A wait for a top-up begins with the send, so that a top-up also releases a refund whose answer was still on its way. */
+    /**
+     * Sets what a rescheduled refund waits for. A wait for a top-up of our balance is dated at the send, so that a top-up between the send
+     * and its reply also releases the refund.
+     */
     private static void updateWait(LockedRefund refund) {
         if (!(refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending)) {
             Waits.afterClaim(refund);
@@ -234,8 +243,8 @@ public final class FencedWrites {
         if (contract.goesByDifference() && !refund.history().hasAnsweredSend()) {
             origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
         }
-        // Without keys there are no webhooks either. Only a later read shows a refund that was not visible yet, or one
-        // that is cancelled.
+        // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
+        // only a later read shows a refund that was not visible yet, or was cancelled.
         boolean watched = contract.goesByDifference();
         boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
         if (!mayBeReplayed
@@ -264,17 +273,22 @@ public final class FencedWrites {
 
         Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
 
-        // Its failure may have been proven before this success arrived.
+        // The provider may have proven this refund's failure before its success reached us. It is then returned at
+        // once.
         EvidenceRule.returnIfUnpaid(refund, "failed");
     }
 
-    /** Counts the replies that were left to this write, and that it does not book. */
+    /**
+     * Records an outflow for each successful reply that this decision does not complete the refund with, and for a failure that ends the
+     * refund. {@link CallResults} leaves timely successes to this write.
+     */
     private static void applyUnbookedReplies(LockedRefund refund, Decision decision, ProviderContract contract) {
         for (Observation reply : refund.history().observations()) {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
-                // An earlier claim's reply has had its turn to contradict a failure.
+                // A success from an earlier claim is not new. Failures count as final for it, so that it cannot
+                // question a proven failure with every write.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
                 applyToOutflow(
                         refund,
@@ -282,7 +296,8 @@ public final class FencedWrites {
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
-        // The policy has judged that no later send can revive it.
+        // The policy fails a refund only when no send can still be executed, so this failure is the provider's last
+        // word.
         if (decision instanceof Decision.Fail && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
             applyToOutflow(refund, failed, origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal()));
         }
@@ -298,7 +313,9 @@ public final class FencedWrites {
         return refund.payment.origin(send ? Outflow.Source.SEND : Outflow.Source.LOOKUP, grade, failureIsFinal);
     }
 
-    /** A provider's code as it is stored. Our records and callers read {@code paid_another_way} as our own word. */
+    /**
+     * The provider's failure code as it is stored. {@code paid_another_way} gets a prefix, because that code means an operator's decision.
+     */
     static String failureCode(String code) {
         return Bounded.text(
                 code.equals(Cause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, FAILURE_CODE_LENGTH);

@@ -27,8 +27,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores {@link SendRules#hold}. Begin-call enforces the stops; a hold only spares the claims that would be refused. A held refund is
- * {@code ready} without a due time. Thread-safe.
+ * Sets and lifts holds ({@link SendRules#hold}). A held refund is {@code ready} without a due time, and waits for something like an
+ * approval or the end of a dispute. A hold only saves useless claims: the check before each send would refuse the refund anyway.
+ * Thread-safe.
  */
 public final class Holds {
 
@@ -45,7 +46,7 @@ public final class Holds {
         return lacksApproval(refund.sql, refund.row, refund.payment.row);
     }
 
-    /** The same for a refund that need not be locked. */
+    /** As {@link #lacksApproval(LockedRefund)}, for a refund that need not be locked. */
     public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         return row.getApprovalRequired()
                 && !digest(row, payment.getProviderPaymentId()).equals(row.getApprovedDigest())
@@ -71,17 +72,17 @@ public final class Holds {
                 row.getCurrency()));
     }
 
-    /** Makes a row that is not stored yet wait for an approval. {@code requestedBy}: the operator who asks; null for a caller. */
+    /** Holds a new refund for approval before its row is inserted. {@code requestedBy}: the requesting operator; null for a caller. */
     public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
         row.setApprovalRequired(true);
         row.setRequestedBy(requestedBy);
         setHold(row, Hold.APPROVAL, row.getCreatedAt());
-        // Whatever needs a person has a workflow, so that it shows in Temporal's UI.
+        // Start a workflow although no call is due, so that the refund shows in Temporal's UI.
         row.setLane(Lane.NO_CALL.word());
         row.setWakeAt(row.getCreatedAt());
     }
 
-    /** Stores the proposal to send this stored refund as it is now, unless that proposal waits already. */
+    /** Stores the proposal to send this refund, for an approver to accept or reject, unless the same proposal is already waiting. */
     public static void proposeSend(LockedPayment payment, RefundJobsRecord refund) {
         String providerPaymentId = payment.row.getProviderPaymentId();
         String digest = digest(refund, providerPaymentId);
@@ -148,19 +149,22 @@ public final class Holds {
         if (SendRules.isHeldForWebhookGap(refund.facts())) {
             return Hold.WEBHOOK_GAP;
         }
-        // A remembered cancel waits for a claim to carry it out.
+        // A refund with a requested cancel is not held, because only a claim can complete the cancel.
         if (refund.history().isCancelRequested()) {
             return null;
         }
         boolean lacksApproval = lacksApproval(refund);
         boolean disputed = Disputes.isDisputed(refund.payment.row);
-        // Every claim asks, and most are spared the books.
+        // This runs for every claim, so the payment's books are read only if a hold is possible.
         return lacksApproval || disputed || refund.history().hasOtherRefunds()
                 ? SendRules.hold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
                 : null;
     }
 
-    /** Sets or lifts the holds of the payment's refunds. Call it in the transaction that has changed the payment's disputes or its turn. */
+    /**
+     * Sets or lifts the holds of the payment's ready refunds. Call it in the transaction that changes the payment's disputes, or that ends
+     * the one send which a provider without keys allows per payment.
+     */
     public static void update(LockedPayment payment) {
         DSLContext sql = payment.sql;
         sql.select(REFUND_JOBS.ID)
@@ -176,9 +180,9 @@ public final class Holds {
     }
 
     /**
-     * Lifts the holds whose webhook gap is closed, and those whose end and send may be among lost
-     * commits. Each call goes on where this object's last call ended, and lifts at most
-     * {@code limit} holds of each kind and provider. Returns the refunds' ids.
+     * After a failover, re-evaluates the holds that wait for a webhook gap which operators have closed, and those that the lost commits may
+     * have lifted. Each call continues where the last one ended, and takes at most {@code limit} refunds per kind of hold and provider.
+     * Returns the ids of the refunds that changed.
      */
     public List<Long> liftLeftOver(int limit) {
         Condition isForGap = REFUND_JOBS.WAITS_FOR.eq(Waits.cause(Hold.WEBHOOK_GAP));

@@ -85,7 +85,6 @@ public final class Jobs {
         return new RefundRequest(key(row), row.getPaymentId(), amount(row), RefundRequest.Extras.NONE);
     }
 
-    /** The data for a provider call. */
     public static CallOrder order(RefundJobsRecord row, String providerPaymentId) {
         return new CallOrder(
                 key(row),

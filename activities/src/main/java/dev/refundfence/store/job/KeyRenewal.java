@@ -10,10 +10,9 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
  *
  * <p>For example, Adyen receives a refund of 45.00, and then refuses it by webhook because the balance is too low. After the top-up, the
  * same key would only get Adyen's first reply again, and Stripe likewise repeats a refusal for a day. Such a key is used up: nothing was
- * paid under it, and nothing can be. So the claim for the next send takes the {@linkplain ProviderKey#next next key}. A replayed
- * refusal also answers the earlier sends whose replies were lost ({@link CallResults}), but a later unanswered send keeps the key.
- * After lost commits that key may have been used already: see
- * {@link dev.refundfence.rules.DatabaseTrust.LostKeys}.
+ * paid under it, and nothing can be. So the claim for the next send takes the {@linkplain ProviderKey#next next key}. A replayed refusal
+ * also answers the earlier sends whose replies were lost ({@link CallResults}), but a later unanswered send keeps the key. After a failover
+ * the next key may have been used already: see {@link dev.refundfence.rules.DatabaseTrust.LostKeys}.
  */
 final class KeyRenewal {
 

@@ -11,7 +11,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 public enum Lane implements Worded {
     /** The workflow only has to read the row: a webhook has proven the outcome, or the refund was closed or held from outside. */
     NO_CALL(4),
-    /** A look-up that something waits for: after a lost reply, a takeover or new evidence. Look-ups of outflows use this lane too. */
+    /** An urgent look-up: after a lost reply, a takeover or new evidence. Look-ups of outflows use this lane too. */
     LOOK_UP(4),
     /** A send after an unknown outcome. It must not wait behind a backlog, because its key expires. */
     RESEND(4),

@@ -46,10 +46,10 @@ public final class LockedRefund {
     public final DSLContext sql;
 
     public final LockedPayment payment;
-    /** Changes to it are written by {@link #update}. */
+    /** The refund's row. {@link #update} writes the changes made to it. */
     public final RefundJobsRecord row;
 
-    /** Changes to the record of the claim that holds it. {@link #update} writes them too. */
+    /** Collects changes to the current claim's row in {@code refund_attempts}. {@link #update} writes them too. */
     final RefundAttemptsRecord claim = new RefundAttemptsRecord();
 
     private @Nullable RefundHistory history;
@@ -95,7 +95,8 @@ public final class LockedRefund {
         return Objects.requireNonNull(lock(sql, "id = ?", List.of(jobId), null), "refunds are never deleted");
     }
 
-    // Reads no other table: a join would miss what was committed there while this statement waited for the lock.
+    // Reads only the two locked rows. A join to another table would miss what was committed there while this statement
+    // waited for the lock.
     private static @Nullable LockedRefund lock(
             DSLContext sql, String where, List<Object> keyValues, @Nullable Fence fence) {
         if (!LockedPayment.takeFirstLock(sql)) {
@@ -122,7 +123,7 @@ public final class LockedRefund {
         return refund;
     }
 
-    /** Everything else about the refund, read at the first use. */
+    /** The refund's claims, evidence and pauses, read from the database at the first use. */
     public RefundHistory history() {
         if (history == null) {
             history = RefundHistory.read(sql, row);
@@ -133,18 +134,18 @@ public final class LockedRefund {
         return history;
     }
 
-    /** What the rules know about its claims, with the row as it is now. */
+    /** The facts that the rules decide on, including this transaction's changes to the row. */
     public RefundFacts facts() {
         return history().facts();
     }
 
-    /** Its payment's books, which have this refund by itself. */
+    /** The payment's refunds and outflows. This refund is listed individually, even where others are only summed up. */
     public PaymentBooks books() {
         history();
         return payment.books(row.getId());
     }
 
-    /** The outflows that name this refund, whether or not they count. */
+    /** The movements of money that are attributed to this refund, including failed ones. */
     List<Outflow> outflows() {
         return books().outflows().stream()
                 .filter(outflow -> row.getId().equals(outflow.pays()))
@@ -163,7 +164,7 @@ public final class LockedRefund {
         return Jobs.status(row, now());
     }
 
-    /** The fence of the claim that holds it; null if none does. */
+    /** The fence of the claim that holds the refund; null if none does. */
     @Nullable
     Fence holder() {
         return row.getClaimId() == null
@@ -171,7 +172,6 @@ public final class LockedRefund {
                 : new Fence(row.getId(), new Attempt(row.getAttempt()), UUID.fromString(row.getClaimId()));
     }
 
-    /** The data for a provider call. */
     public CallOrder order() {
         return Jobs.order(row, payment.row.getProviderPaymentId());
     }
@@ -187,12 +187,15 @@ public final class LockedRefund {
         }
     }
 
-    /** Whether the dispatcher has admitted it, and no claim has come since. */
+    /** Whether the dispatcher has admitted the refund, and no claim has come since. */
     boolean isAdmitted() {
         return Worded.parse(Lane.class, row.getLane()) == Lane.ADMITTED;
     }
 
-    /** Ends its admission, or its wait to be woken, because its workflow is reading the row. An update must follow. */
+    /**
+     * Notes that the refund's workflow is reading the row, so that the dispatcher need not wake it. Ends any admission. An update must
+     * follow.
+     */
     void answerWakeUp() {
         isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
@@ -202,7 +205,7 @@ public final class LockedRefund {
         row.setLane(Lane.next(this).word());
     }
 
-    /** For a claim that has changed nothing else: writes its place in the queue if that has changed, and returns whether it has. */
+    /** After a refused claim, writes only the lane and the wake-up time, if that time has changed. Returns whether it wrote. */
     boolean updateQueue() {
         return !Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))
                 && 1

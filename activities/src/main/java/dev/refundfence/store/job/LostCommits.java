@@ -21,10 +21,10 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the rows of {@code database_identity} and {@code closed_gaps} into a refund's {@link DatabaseTrust}. Those tables explain the
- * fields. Each {@link RefundHistory} reads them.
+ * What a failover or a restore may have lost, as recorded in {@code database_identity} and {@code closed_gaps}, whose comments in the
+ * schema explain the fields. {@link #trust} derives what that means for one refund (docs/explanation/failover.md).
  *
- * @param idCorrectedAt that column of the refund's payment
+ * @param idCorrectedAt when the provider's id of the refund's payment was last corrected; null if never
  */
 public record LostCommits(
         Check check,
@@ -38,13 +38,13 @@ public record LostCommits(
         @Nullable Instant doubtUntil,
         @Nullable Instant idCorrectedAt) {
 
-    /** Takes {@link Witnesses#values}. */
+    /** The columns that {@link #of} reads. Their SQL parameters are {@link Witnesses#values}. */
     static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER + " OR NOT " + Witnesses.ARE_PRESENT
             + ") AS database_changed, " + Witnesses.SERVER_START
             + " AS server_start, i.unadopted, i.epoch, g.closed_epoch,"
             + " i.lost_from, i.lost_until, i.old_before, i.doubt_until, p.id_corrected_at,\n";
 
-    /** The refunds whose send may be among the commits that the last adoption has given up. */
+    /** Selects the refunds whose send may be among the commits that were lost in the last failover or restore. */
     static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
             .from(DATABASE_IDENTITY)
             .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.CLEARED_EPOCH))
@@ -53,7 +53,7 @@ public record LostCommits(
                     .gt(REFUND_JOBS.CREATED_AT)
                     .or(DATABASE_IDENTITY.LOST_UNTIL.gt(REFUND_JOBS.UPLOADED_AT))));
 
-    /** Whether that provider's webhook gap is open. */
+    /** Whether a failover may have lost webhooks of that provider, and operators have not accepted that gap yet. */
     public static Condition hasWebhookGap(Field<String> provider) {
         Field<Long> closed = DSL.field(
                 DSL.select(CLOSED_GAPS.CLOSED_EPOCH).from(CLOSED_GAPS).where(CLOSED_GAPS.PROVIDER.eq(provider)));
@@ -87,8 +87,8 @@ public record LostCommits(
                 RefundHistory.timeOrNull(row, "id_corrected_at"));
     }
 
-    // The lease is asked after the statement has read the time, so a send that is dated by that time began within the
-    // lease.
+    // This instance's permission to send (its lease) is checked after the statement has read the database's time. So if
+    // the check passes, the time that is recorded for the send lies within the lease.
     private static Check check(ResultSet row, Witnesses witnesses) throws SQLException {
         if (row.getBoolean("database_changed")) {
             return Check.FAILED;
@@ -101,7 +101,7 @@ public record LostCommits(
 
     /** {@code keySentAt}: the first recorded send under the key that the next send would carry, or null. */
     DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
-        // The old server may still be sending until this one is adopted.
+        // Until an operator adopts this database, instances on the old server may still be sending.
         Doubt doubt = unadopted ? new Doubt(lostFrom, now, true) : doubt(job);
         if (lostUntil == null) {
             return new DatabaseTrust(check, false, doubt, null, null);
@@ -123,8 +123,9 @@ public record LostCommits(
                 mayRepeat ? Objects.requireNonNullElse(lostFrom, Instant.EPOCH) : null);
     }
 
-    // A refund that was accepted after the loss is in doubt too: its request may have been lost together with its send.
-    // So is a line of a batch that is older than the loss, however long that batch has been paused since.
+    // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it
+    // may repeat a request that was lost together with its send, and every line of a batch that was uploaded before the
+    // loss.
     private @Nullable Doubt doubt(RefundJobsRecord job) {
         if (lostUntil == null || epoch <= job.getClearedEpoch()) {
             return null;
@@ -154,7 +155,7 @@ public record LostCommits(
         }
     }
 
-    /** Ends the refund's doubt. The row must be locked, and updated afterwards. */
+    /** Records that no send of the refund was lost in any failover so far. The row must be locked, and updated afterwards. */
     public void clear(RefundJobsRecord job) {
         job.setClearedEpoch(epoch);
     }

@@ -23,9 +23,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refunds that wait because the merchant's balance at their provider is too low. Each waits since its last send was claimed. One that
- * the provider has refused is in review as {@code insufficient_balance}. One that the provider has queued is polled as usual, because the
- * provider pays it unasked.
+ * The refunds that wait because the merchant's balance at their provider is too low. If the provider has refused such a refund, it is in
+ * review as {@code insufficient_balance}. If the provider has queued it, it is polled as usual, because the provider pays it by itself
+ * after a top-up.
  *
  * <p>An operator reports a top-up with one write to the provider's controls, however many refunds wait. The sweep then releases them
  * page by page, also after a crash. A released refund passes every check of a send again, and waits anew if the money is still not
@@ -82,7 +82,9 @@ public final class LowBalances {
                 sum(sql, WaitingRefunds.oldest(sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
     }
 
-    /** The same for a gauge, in the caller's transaction. Counts only the {@link WaitingRefunds#MOST} oldest refunds of each group. */
+    /**
+     * As {@link #list}, but cheap enough for a metric: counts at most {@link WaitingRefunds#MOST} refunds per provider and kind of wait.
+     */
     public static List<LowBalance> atLeast(DSLContext sql) {
         return sum(sql, WaitingRefunds.oldest(sql, LowBalances::waitsForTopUp));
     }
@@ -123,9 +125,8 @@ public final class LowBalances {
     }
 
     /**
-     * Makes refunds due that were sent before their provider's last top-up: a refused one for a send, and a queued one for a look-up.
-     * Each call goes on where this object's last call ended, and releases at most {@code limit} of each kind and provider. Returns their
-     * ids.
+     * Makes refunds due that were sent before their provider's last top-up: a refused one for a send, and a queued one for a look-up. Each
+     * call continues where the last one ended, and releases at most {@code limit} of each kind and provider. Returns their ids.
      */
     public List<Long> releaseToppedUp(int limit) {
         return transactions.read(sql -> waiting.next(sql, RELEASED_BY.isNotNull(), limit)).stream()

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this instance holds or owes of each provider's rate limit, in requests. {@link Admissions} settles each balance with the limit
- * that all instances share. Thread-safe; no method waits.
+ * The permits that this instance holds or owes at each provider. A permit is one HTTP request's share of the provider's rate limit.
+ * {@link Admissions} regularly moves each balance into the limit that all instances share. Thread-safe; no method waits.
  *
  * <p>For example, a send is admitted with two permits, and makes five requests. The third, fourth and fifth are charged as they are made,
  * so the next admissions come that much later. If the send makes only one request, the other permit is returned.

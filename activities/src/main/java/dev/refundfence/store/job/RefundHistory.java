@@ -39,17 +39,17 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund with all else that a decision about it needs, read in one statement after the row is locked.
+ * Everything that a decision about a refund needs: its row, claims, evidence and pauses. Read in one statement after the row is locked.
  *
  * @param row the refund. If it is locked, its changes in this transaction show here
  * @param now the database's time
- * @param hasOtherRefunds whether the payment has other refunds that are not {@code summed}
+ * @param hasOtherRefunds whether the payment has other refunds that the rules must read one by one (column {@code summed} is false)
  * @param hasOutflows whether the payment has an outflow that pays this refund or none
- * @param hasUnplacedAlike whether there are {@link UnplacedRefunds} of this amount or of an unknown one
+ * @param hasUnplacedAlike whether a refund of this or an unknown amount was reported without its payment ({@link UnplacedRefunds})
  * @param providerPause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
  * @param lockedUntil the end of the provider's latest lock-out; null if it never had one
- * @param database what the database may have lost
+ * @param database what a failover or a restore may have lost
  * @param claims oldest first
  * @param ofEarlierKeys the observations that were stored under a provider key which {@link KeyRenewal} has replaced since
  * @param unread the observations that no write has evaluated, each with the time since when; updated by
@@ -101,7 +101,7 @@ public record RefundHistory(
             LEFT JOIN unread_evidence u ON u.job_id = k.job_id AND u.observation_id = k.observation
             WHERE p.scope = ? AND p.payment_id = ?""";
 
-    /** A row of {@code refund_attempts}. {@code hasTotal}: whether it has read the refunded total at a provider without keys. */
+    /** A row of {@code refund_attempts}. {@code hasTotal}: whether the claim has stored the payment's refunded total. */
     record Claim(
             String claimId,
             RefundFacts.Call call,
@@ -110,7 +110,10 @@ public record RefundHistory(
             boolean hasTotal,
             boolean endedInReview) {
 
-        /** Until its claim ends, the outcome of a successful send is only in its reply. {@code reply}: null if there is none. */
+        /**
+         * Fills a missing outcome from the stored {@code reply}, if any. A successful send's outcome is copied to its claim only when that
+         * ends.
+         */
         Claim withOutcomeOfReply(@Nullable String reply) {
             return reply == null || call.outcome() != null || call.calledAt() == null
                     ? this
@@ -125,7 +128,7 @@ public record RefundHistory(
         }
     }
 
-    /** Without a lock, it is for display only. */
+    /** Reads the refund's history. Decide on it only if the row is locked; otherwise use it for display. */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         long id = job.getId();
         Witnesses witnesses = Transactions.of(sql).witnesses();
@@ -250,7 +253,10 @@ public record RefundHistory(
         return time == null ? null : time.toInstant();
     }
 
-    /** The claims under the refund's present provider key. Its time limits, and the key's life, begin anew with each key. */
+    /**
+     * The facts that the rules decide on. They cover only the claims under the current provider key, because time limits restart with each
+     * key.
+     */
     public RefundFacts facts() {
         List<RefundFacts.Call> calls = claims.stream()
                 .map(Claim::call)
@@ -274,12 +280,15 @@ public record RefundHistory(
                 Waits.ofStoppedCalls(row));
     }
 
-    /** The refund as the books of a plain payment have it. No rule reads there what an approver was shown, or the refund's own unanswered sends. */
+    /**
+     * The refund as an entry of {@link PaymentBooks}. Leaves out what an approver was shown and the time of its unanswered sends, which no
+     * rule reads while the payment {@linkplain PaymentBooks#isPlain has only ordinary refunds}.
+     */
     PaymentBooks.Refund inBooks(RefundJobsRecord job) {
         return Balances.refund(job, null, job.getFirstSentAt() != null && !maySendHavePaid(), tookTurn(), null);
     }
 
-    /** See {@link PaymentBooks.Refund#hasTurn}. */
+    /** Whether the refund was sent to a provider without idempotency keys, where it blocks the payment's other refunds while it is open. */
     boolean tookTurn() {
         return claims.stream().anyMatch(claim -> claim.call().kind() == NextAction.SEND && claim.hasTotal());
     }
@@ -312,7 +321,7 @@ public record RefundHistory(
                 && failed.reviewReason() != null;
     }
 
-    /** Why the provider's newest refusal, under any key, needs an operator; null if it is final or there is none. */
+    /** The review reason of the provider's newest refusal, under any key; null if that refusal is final or there is none. */
     public @Nullable ReviewReason lastRefusal() {
         return observations.stream()
                 .filter(Observation::verified)
@@ -334,7 +343,7 @@ public record RefundHistory(
                 .orElse(now);
     }
 
-    /** What is left of the provider's lock-out; zero if it has none. */
+    /** How much longer the provider refuses all our calls because we called too often; zero if it does not. */
     Duration lockOutLeft() {
         return DatabaseClock.between(now, lockedUntil);
     }
@@ -371,7 +380,8 @@ public record RefundHistory(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-            // Unknown already here, so that it is ranked as that among the other evidence.
+            // This stop requires a look-up. Report it as Unknown, so that EvidenceFold ranks it like an unanswered
+            // call.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());

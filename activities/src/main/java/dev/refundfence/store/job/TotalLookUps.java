@@ -21,7 +21,10 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A look-up at a provider without keys: hands the payment's refunded total and the refund's send to {@link DifferenceRules}. */
+/**
+ * Evaluates a look-up at a provider without idempotency keys. Such a provider shows only how much of a payment is refunded, so
+ * {@link DifferenceRules} compares that total with the one from before the send.
+ */
 final class TotalLookUps {
 
     private TotalLookUps() {}
@@ -34,7 +37,7 @@ final class TotalLookUps {
                 .map(ProviderOutcome.Pending.class::cast);
     }
 
-    /** Judges a total that the refund's holder has read, and stores it with the claim. */
+    /** Derives the look-up's outcome from the total that it has read, and stores that total with the claim. */
     static CallResult judge(LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         PaymentBooks books = refund.payment.allBooks();
@@ -59,7 +62,7 @@ final class TotalLookUps {
         refund.claim.setRefundedMinor(total.minor());
         refund.claim.setPaymentRead(total.evidence());
         refund.update();
-        // What operators would book it as.
+        // If the outcome is unclear, name the id under which operators would confirm the refund as paid.
         String likelyRefundId = send != null && outcome.equals(DifferenceRules.UNCLEAR)
                 ? Objects.requireNonNullElse(read.idOf(row.getAmountMinor(), localId), localId)
                 : null;
@@ -100,7 +103,10 @@ final class TotalLookUps {
                 localId);
     }
 
-    /** A send that a failover has lost left no baseline. It counts as a refund made outside, which may have paid this debt. */
+    /**
+     * No send is on record, so the refund is not found, unless a failover may have lost its send. Such a send has left no earlier total to
+     * compare with, so any unexplained money in the total may be that send.
+     */
     private static ProviderOutcome outcomeWithoutRecordedSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
         if (refund.facts().trust().mayHaveLostSend()) {
             if (total.pending() || total.minor() != DifferenceRules.booked(books)) {

@@ -37,8 +37,9 @@ public final class Transitions {
     private static final int REASON_LENGTH = 500;
     private static final int ACTOR_LENGTH = 128;
 
-    // A transition with one of these causes is its own witness, which saves the two statements of a heartbeat. Any
-    // other, such as a cancel, may forbid a send. So it raises the heartbeat, which every send checks (Witnesses).
+    // To detect lost commits, Witnesses remembers the history row of these frequent transitions, which costs no extra
+    // SQL. Any other transition, such as a cancel, may forbid a send, so it raises the heartbeat that every send
+    // checks.
     private static final Set<Cause> SELF_WITNESSED_CAUSES =
             Set.of(Cause.ACCEPTED, Cause.CLAIMED, Cause.RESCHEDULED, Cause.COMPLETED);
 
@@ -60,14 +61,14 @@ public final class Transitions {
         appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
-            // An operator's refund ends the payment's plainness.
+            // An operator's refund may duplicate one of the caller's, so the payment's refunds must now be compared.
             if (row.getRequestedBy() != null) {
                 payment.recount();
             }
         }
     }
 
-    /** Applies the transition, and writes the other columns that the caller has set. The refund's outflows must be saved first. */
+    /** Applies the transition, and writes the other columns that were set in the row. The refund's outflows must be saved first. */
     public static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
         RefundTransitions.Row transition = RefundTransitions.of(refund.state(), cause);
         RefundState to = transition.to();
@@ -82,8 +83,8 @@ public final class Transitions {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
         }
-        // Only a holder's write evaluates evidence. Once the refund is closed, its outflows carry what is still in
-        // doubt.
+        // Evidence is marked as read by the write that ends a claim, and when the refund closes. After that, only the
+        // look-ups of its outflows follow up on unconfirmed reports.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceRule.markRead(refund);
         }
@@ -96,13 +97,17 @@ public final class Transitions {
         appendHistoryAndEvent(refund.sql, refund.row, transition, actor, reason);
     }
 
-    /** See {@link PaymentBooks.Refund#hasTurn}. */
+    /**
+     * A provider without idempotency keys gets one refund of a payment at a time. Lets the next one go when this one has ended or was
+     * refused.
+     */
     private static void releaseNextRefundOfPayment(LockedRefund refund, RefundTransitions.Row transition) {
         RefundState from = Objects.requireNonNull(transition.from());
         RefundHistory history = refund.history();
         if (history.tookTurn() && !from.isClosed() && (transition.to().isClosed() || !history.maySendHavePaid())) {
             Holds.update(refund.payment);
-            // No read could count a rise while this refund had the turn, and its request may still be carried out.
+            // Rises of the payment's refunded total were not recorded while this refund was open, and its send may
+            // still be executed. So read the payment again.
             if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
                 PaymentReads.request(refund.payment);
             }
@@ -110,7 +115,8 @@ public final class Transitions {
     }
 
     private static void setStateColumns(RefundJobsRecord row, RefundState state, Instant now) {
-        // A returned refund keeps the time of its success, and a declared one the time that its caller names.
+        // A returned refund keeps the time of its success, and one that another system has paid keeps the time that its
+        // caller declared.
         boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
         row.setState(state.word());
 

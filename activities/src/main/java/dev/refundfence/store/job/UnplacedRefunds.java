@@ -13,12 +13,12 @@ import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
 /**
- * The refunds of an account that were reported without their payment, as by a thin webhook, and are still being looked up. Any of them
- * may have paid the debt that a send or a transfer is about to pay.
+ * The refunds of an account that were reported without their payment, for example by a webhook that carries only an id, and are still being
+ * looked up. Any of them may have paid the debt that a send or a transfer is about to pay.
  */
 public record UnplacedRefunds(DSLContext sql, Condition which) {
 
-    /** Those of any amount. They concern a transfer, and a refund that somebody had a reason to pay by hand. */
+    /** All such refunds of the job's merchant account, whatever their amount. */
     public static UnplacedRefunds ofAnyAmount(DSLContext sql, RefundJobsRecord job) {
         return new UnplacedRefunds(
                 sql,
@@ -29,7 +29,10 @@ public record UnplacedRefunds(DSLContext sql, Condition which) {
                         .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull()));
     }
 
-    /** Whether any concerns a send. For the usual refund it must have the refund's amount, or an unknown one. */
+    /**
+     * Whether such a refund may have paid the same debt as this send. Normally only one of the same or an unknown amount counts; if
+     * somebody had a reason to pay the customer by hand, any amount does.
+     */
     static SendFacts.Unplaced ofSend(LockedRefund refund, ProviderContract contract, Instant askedAt) {
         boolean mayBePaidByHand =
                 refund.books().hasHadTrouble() || refund.history().wasInReview();
@@ -46,8 +49,8 @@ public record UnplacedRefunds(DSLContext sql, Condition which) {
     }
 
     /**
-     * Whether money must wait for a look-up. A list of the payment's refunds shows whether one of them is among those, unless its report
-     * is too new for that list. Operators cannot dismiss an outflow without a payment, so an overdue one is not waited for.
+     * Whether a send or transfer must wait until these refunds are looked up. It need not if the provider lists the payment's refunds,
+     * unless a report is too new to be in that list. An overdue look-up is not waited for, because operators could not end that wait.
      *
      * @param askedAt a database time before the payment was read; it is not used where the provider has no list
      */

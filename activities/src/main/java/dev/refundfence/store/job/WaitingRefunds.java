@@ -36,10 +36,10 @@ public final class WaitingRefunds {
     /** The {@code waits_for} of a returned refund that nobody has dealt with. */
     public static final String RETURNED = "returned";
 
-    /** The {@code waits_for} of a held refund is this and its hold: {@code held_disputed}. */
+    /** The prefix of {@code waits_for} for a held refund, as in {@code held_disputed}. */
     public static final String HELD = "held_";
 
-    /** The {@code waits_for} of a refund in review is this and its reason: {@code review_outcome_unknown}. */
+    /** The prefix of {@code waits_for} for a refund in review, as in {@code review_outcome_unknown}. */
     public static final String REVIEW = "review_";
 
     private static final Table<?> INDEX = REFUND_JOBS.forceIndex("ix_refund_jobs_waiting");
@@ -59,7 +59,10 @@ public final class WaitingRefunds {
         return oldest(sql, groupFilter, DSL.noCondition(), MOST);
     }
 
-    /** The same for a page of {@code limit} refunds. {@code after} limits {@code waiting_since} and {@code id}. */
+    /**
+     * Selects a page of at most {@code limit} ids per group. {@code after} is the cursor's condition on {@code waiting_since} and
+     * {@code id}.
+     */
     public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> groupFilter, Condition after, int limit) {
         Select<Record1<Long>> ids = ids(DSL.falseCondition());
         for (Group group : groups(sql, groupFilter)) {

@@ -17,18 +17,18 @@ public final class Waits {
 
     private Waits() {}
 
-    /** The refund waits only for its provider, as it has since it was accepted. */
+    /** Ends any special wait: the refund waits only for its provider again, counted from its acceptance. */
     static void end(RefundJobsRecord row) {
         set(row, WaitingRefunds.PROVIDER, row.getCreatedAt());
     }
 
-    /** {@code cause}: null if nothing is left to do. */
+    /** Sets both columns. {@code cause} is null if nothing is left to do for the refund. */
     static void set(RefundJobsRecord row, @Nullable String cause, Instant since) {
         row.setWaitsFor(cause);
         row.setWaitingSince(since);
     }
 
-    /** Stores the wait that the refund's newest claim has left. A refund that is queued for a top-up goes on waiting for that. */
+    /** Records why the newest claim's call was stopped, if it was. A refund that is queued for a top-up keeps waiting for that. */
     static void afterClaim(LockedRefund refund) {
         if (!WaitingRefunds.TOP_UP.equals(refund.row.getWaitsFor())) {
             Wait wait = refund.facts().waiting();
@@ -40,7 +40,7 @@ public final class Waits {
         }
     }
 
-    /** Null unless its last call was stopped. */
+    /** Why and since when the refund's calls are stopped before they reach the provider; null if they are not. */
     static @Nullable Wait ofStoppedCalls(RefundJobsRecord row) {
         StopReason cause = stopReason(row.getWaitsFor());
         return cause == null ? null : new Wait(cause, row.getWaitingSince());
@@ -54,7 +54,7 @@ public final class Waits {
                 .orElse(null);
     }
 
-    /** Null unless the refund is held. */
+    /** The hold that {@code waits_for} names; null if the refund is not held. */
     public static @Nullable Hold hold(RefundJobsRecord row) {
         return Stream.of(Hold.values())
                 .filter(hold -> cause(hold).equals(row.getWaitsFor()))

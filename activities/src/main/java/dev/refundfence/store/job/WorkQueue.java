@@ -16,12 +16,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One caller's or one batch's refunds in one lane of a merchant account, or that account's look-ups of outflows and reads of payments.
+ * One of the dispatcher's queues: the refunds of one caller or batch in one {@link Lane} of a merchant account. Each account also has one
+ * queue for its look-ups of outflows and reads of payments.
  *
  * @param scope the caller; empty for outflows
  * @param batchId 0 unless it is a batch's own queue
  * @param firstDueAt when its first entry is due, by the database's clock
- * @param trialUntil null unless its batch is on trial; refunds that became due later wait for the trial's result
+ * @param trialUntil null unless the batch is trying its first refunds; those that became due later wait for the result
  */
 public record WorkQueue(
         String provider,
@@ -69,7 +70,7 @@ public record WorkQueue(
                 .toList();
     }
 
-    /** Its rows of {@code refund_jobs}: one range of {@code ix_refund_jobs_queue}. */
+    /** Selects this queue's rows of {@code refund_jobs}, which are one range of {@code ix_refund_jobs_queue}. */
     public Condition refunds() {
         return DSL.and(
                 REFUND_JOBS.PROVIDER.eq(provider),

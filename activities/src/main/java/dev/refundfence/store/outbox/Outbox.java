@@ -49,8 +49,8 @@ public final class Outbox {
     public record Try(String eventId, int number) {}
 
     /**
-     * Takes one caller's due events for delivery, the longest due first. No other sender gets them for {@code lease}. Empty only if
-     * none can be delivered now.
+     * Takes one caller's due events for delivery, the longest due first. No other sender gets them until {@code lease} has passed. Empty
+     * only if none can be delivered now.
      */
     public List<OutgoingEvent> take(Scope scope, int atMost, Duration lease) {
         Optional<List<OutgoingEvent>> page;
@@ -99,7 +99,7 @@ public final class Outbox {
         });
     }
 
-    /** Deletes older events, delivered or not, a page at a time. Returns how many. */
+    /** Deletes the events that are older than {@code age}, delivered or not, a page at a time. Returns how many. */
     public int prune(Duration age) {
         int all = 0;
         int page;

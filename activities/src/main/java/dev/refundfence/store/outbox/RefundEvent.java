@@ -21,12 +21,17 @@ import org.jspecify.annotations.Nullable;
 public final class RefundEvent {
     private RefundEvent() {}
 
-    /** {@code moved}: what was booked, which may differ from what was ordered; null if nothing was. */
+    /**
+     * Writes an event about a refund. {@code moved}: the amount paid, which may differ from the requested one; null if nothing was paid.
+     */
     public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
         insert(sql, row.getScope(), row.getId(), type, payload(row, moved), row.getUpdatedAt());
     }
 
-    /** For an outflow that no refund accounts for. Its events are kept in order like a refund's, under the negative of its id. */
+    /**
+     * Writes an event about money that left a payment outside our refunds. Its {@code job_id}, which orders events, is the negated outflow
+     * id.
+     */
     public static void publish(DSLContext sql, String type, OutflowsRecord row, Outflow.State state, Instant now) {
         ObjectNode money = JsonNodeFactory.instance.objectNode();
         money.put("scope", row.getScope());
@@ -49,7 +54,7 @@ public final class RefundEvent {
                 now);
     }
 
-    /** For a batch. All batch events of a caller are kept in order, under the id 0. */
+    /** Writes an event about a batch. All batch events have the {@code job_id} 0, so each caller gets its own in order. */
     public static void publishBatch(DSLContext sql, String type, String scope, ObjectNode batch, Instant now) {
         insert(sql, scope, 0, type, batch.toString(), now);
     }

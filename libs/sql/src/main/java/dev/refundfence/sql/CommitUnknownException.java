@@ -10,7 +10,7 @@ public final class CommitUnknownException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** For a commit that is not yet known to be safe in another way. {@code cause} may be null. */
+    /** {@code cause} may be null. */
     public CommitUnknownException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

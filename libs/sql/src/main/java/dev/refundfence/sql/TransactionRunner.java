@@ -31,14 +31,15 @@ public abstract class TransactionRunner {
 
     private static final int DUPLICATE_KEY = 1062;
 
-    // Classes of SQLSTATE: unsupported feature, wrong number of rows or columns, bad data, constraint, syntax or
-    // privilege.
+    // The classes of SQLSTATE that a retry cannot fix: unsupported feature, wrong number of rows or columns, bad data,
+    // constraint, syntax or privilege.
     private static final Set<String> PERMANENT_STATES = Set.of("0A", "21", "22", "23", "42");
 
-    // MySQL gives these no class: mixed collations, a column without a value, a wrong value, a violated CHECK.
+    // Permanent errors with only the general SQLSTATE: mixed collations, a column without a value, a wrong value, a
+    // violated CHECK.
     private static final Set<Integer> PERMANENT_ERRORS = Set.of(1267, 1364, 1366, 3819);
 
-    // In class 42, but they pass: too many connections, queries an hour or prepared statements.
+    // These errors are in class 42 but temporary: too many connections, queries an hour or prepared statements.
     private static final Set<Integer> QUOTA_ERRORS = Set.of(1203, 1226, 1461);
 
     private static final Logger LOG = LoggerFactory.getLogger(TransactionRunner.class);
@@ -51,7 +52,7 @@ public abstract class TransactionRunner {
             // into(Some.class) fills a record's component paymentId from the column payment_id, and ignores other
             // columns.
             .withMapRecordComponentParameterNames(true)
-            // MySQL reads an index from its start for (a, b) > (?, ?).
+            // Otherwise seek() renders (a, b) > (?, ?), for which MySQL scans the index from its start.
             .withRenderRowConditionForSeekClause(false);
 
     private record Callbacks(List<Runnable> afterCommit, List<Runnable> afterRollback) {}
@@ -96,7 +97,7 @@ public abstract class TransactionRunner {
         return run(sql -> TransactionResult.commit(work.apply(sql)));
     }
 
-    /** Like {@link #write}, for a commit that nobody is told of, so that a subclass need not notice if a failover loses it. */
+    /** Like {@link #write}, for a commit whose loss in a failover is harmless. A subclass may then skip its detection of lost commits. */
     public <T> T writeBookkeeping(Function<DSLContext, T> work) {
         return write(work);
     }
