@@ -97,7 +97,7 @@ public final class Transactions extends TransactionRunner {
             listener.accept(event);
         } catch (RuntimeException e) {
             // Only the type: the event may contain text from a caller.
-            LOG.error("not counted: {}", event.getClass().getSimpleName(), e);
+            LOG.error("metric event {} could not be counted", event.getClass().getSimpleName(), e);
         }
     }
 

@@ -311,7 +311,7 @@ public final class OutflowLookUps {
                 Transactions.afterCommit(
                         sql,
                         () -> LOG.warn(
-                                "hint_unproven: {} did not say whose payment outflow {} is of; it stays among the orphans",
+                                "hint_unproven: {} did not say which payment outflow {} belongs to; it stays among the orphans",
                                 outflow.row().getProvider(),
                                 outflow.row().getId()));
             }

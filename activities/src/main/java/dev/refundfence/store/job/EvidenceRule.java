@@ -56,7 +56,7 @@ public final class EvidenceRule {
             // A worker has claimed the refund, and its write will evaluate the observation.
             return;
         }
-        judgeAgain(refund, "evidence came that bears on the outcome");
+        judgeAgain(refund, "new evidence may change the outcome");
     }
 
     /** Makes a look-up due for an open refund that no claim holds. That ends its review, unless the next claim finds the same cause. */
