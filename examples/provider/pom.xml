@@ -14,9 +14,8 @@
   </properties>
 
   <dependencies>
-    <!-- The application has these two. The jar of any other library goes into the folder of plugins. -->
+    <!-- The application has this one. The jar of any other library goes into the folder of plugins. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId><version>${refundfence.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.7</version><scope>provided</scope></dependency>
     <!-- Brings JUnit and AssertJ. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><version>${refundfence.version}</version><scope>test</scope></dependency>
   </dependencies>

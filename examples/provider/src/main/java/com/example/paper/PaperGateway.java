@@ -1,9 +1,8 @@
 package com.example.paper;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderGateway;
@@ -41,13 +40,12 @@ final class PaperGateway implements ProviderGateway {
 
     @Override
     public String render(CallOrder order) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("reference", order.providerKey().value())
-                .put("payment", order.providerPaymentId())
-                .put("cents", order.amount().minor())
-                .put("currency", order.amount().currency())
-                .toString();
+        return "{\"reference\":%s,\"payment\":%s,\"cents\":%s,\"currency\":%s}"
+                .formatted(
+                        Json.quoted(order.providerKey().value()),
+                        Json.quoted(order.providerPaymentId()),
+                        order.amount().minor(),
+                        Json.quoted(order.amount().currency()));
     }
 
     @Override
@@ -69,13 +67,13 @@ final class PaperGateway implements ProviderGateway {
     /** Only a refund, or the one status and {@code error} that Paper documents for this request, says anything. All else is unknown. */
     private static ProviderResult read(CallOrder order, HttpResult http, String error, ProviderOutcome meaning) {
         return ProviderResult.of(http, reply -> {
-            JsonNode body = PaperJson.parse(reply.body());
+            Json body = Json.of(reply.body());
             ShownRefund refund = reply.status() == 200 ? PaperJson.refund(body) : null;
             if (refund != null) {
                 return refund.result(order, PaperJson.evidence(body));
             }
             String status = "http_" + reply.status();
-            boolean isThatError = error.equals(reply.status() + " " + body.path("error").asText());
+            boolean isThatError = error.equals(reply.status() + " " + body.string("error"));
             return new ProviderResult(
                     isThatError ? meaning : new Unknown(status), new Reply(status, null, PaperJson.evidence(body)));
         });

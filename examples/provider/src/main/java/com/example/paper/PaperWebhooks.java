@@ -1,20 +1,19 @@
 package com.example.paper;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.provider.Hmac;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ShownRefund;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookReader;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.Objects;
 
 /** Reads Paper's webhooks. Each has a list of refunds, is signed with an HMAC of its bytes, and must be answered with "received". */
 final class PaperWebhooks implements WebhookReader {
@@ -38,11 +37,11 @@ final class PaperWebhooks implements WebhookReader {
         String id = Sha256.hex(body);
         List<WebhookMessage> messages = new ArrayList<>();
         String text = new String(body, StandardCharsets.UTF_8);
-        for (JsonNode item : PaperJson.parse(text).path("refunds")) {
+        for (Json item : Objects.requireNonNullElse(Json.of(text).items("refunds"), List.<Json>of())) {
             ShownRefund refund = PaperJson.refund(item);
             String itemId = id + "/" + messages.size();
             messages.add(new WebhookMessage.Authentic(
-                    refund == null ? ProviderEvent.unreadable(itemId, item.toString()) : refund.event(itemId, PaperJson.evidence(item))));
+                    refund == null ? ProviderEvent.unreadable(itemId, item.whole()) : refund.event(itemId, PaperJson.evidence(item))));
         }
         return messages.isEmpty()
                 ? new WebhookMessage.Authentic(ProviderEvent.unreadable(id, text))
@@ -55,12 +54,6 @@ final class PaperWebhooks implements WebhookReader {
     }
 
     static String sign(String secret, byte[] body) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-            return HexFormat.of().formatHex(mac.doFinal(body));
-        } catch (GeneralSecurityException everyJdkHasIt) {
-            throw new IllegalStateException(everyJdkHasIt);
-        }
+        return HexFormat.of().formatHex(Hmac.of(secret.getBytes(StandardCharsets.UTF_8), body));
     }
 }

@@ -76,6 +76,11 @@ public final class Json {
         return at(path).isNull();
     }
 
+    /** Whether the value at that path is a string, even an empty one. */
+    public boolean isString(String... path) {
+        return at(path).isTextual();
+    }
+
     /** The string at that path; empty if there is none. */
     public String string(String... path) {
         return at(path).isTextual() ? at(path).textValue() : "";
@@ -140,6 +145,20 @@ public final class Json {
     /** This object with all its fields, as JSON. It may contain personal data. */
     public String whole() {
         return node.toString();
+    }
+
+    /** A copy in which the object at that path, if there is one, has only the named fields. */
+    public Json retain(List<String> names, String... path) {
+        Json copy = new Json(node.deepCopy());
+        if (copy.at(path) instanceof ObjectNode object) {
+            object.retain(names);
+        }
+        return copy;
+    }
+
+    /** A copy with this string field; unchanged if this is no object. */
+    public Json with(String name, String text) {
+        return node instanceof ObjectNode object ? new Json(object.deepCopy().put(name, text)) : this;
     }
 
     private JsonNode at(String... path) {

@@ -46,16 +46,6 @@ public final class SingleAttemptHttpClient {
     private final int maxBodyBytes;
     private final Runnable onRequest;
 
-    /**
-     * A client for replies of up to {@link #MAX_BODY_BYTES}.
-     *
-     * @param connectTimeout until the connection is established, TLS included
-     * @param readTimeout from the request's first byte to the last byte of the reply's body
-     */
-    public SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout) {
-        this(connectTimeout, readTimeout, MAX_BODY_BYTES, () -> {});
-    }
-
     /** See {@link ProviderSettings#http}. */
     SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout, int maxBodyBytes, Runnable onRequest) {
         this.onRequest = onRequest;

@@ -8,11 +8,11 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fields {
 
-    public static final String AS_DOWNLOADED =
+    static final String AS_DOWNLOADED =
             "; bring the file as it was downloaded, because a spreadsheet changes such values when it saves";
 
     private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
@@ -49,23 +49,19 @@ public final class Fields {
 
     /** The ids of those columns that are not empty. */
     public static List<String> ids(CsvRow row, String... columns) {
-        List<String> ids = new ArrayList<>();
-        for (String column : columns) {
-            if (row.optional(column) != null) {
-                ids.add(id(row, column));
-            }
-        }
-        return ids;
+        return Stream.of(columns)
+                .filter(column -> row.optional(column) != null)
+                .map(column -> id(row, column))
+                .toList();
     }
 
     /** The first of these free texts that has the form of our keys; null if none has. */
     public static @Nullable String key(CsvRow row, String... columns) {
-        for (String column : columns) {
-            if (OUR_KEY.matcher(row.text(column)).matches()) {
-                return row.text(column);
-            }
-        }
-        return null;
+        return Stream.of(columns)
+                .map(row::text)
+                .filter(OUR_KEY.asMatchPredicate())
+                .findFirst()
+                .orElse(null);
     }
 
     public static boolean isDecimal(String text) {

@@ -5,8 +5,6 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -17,18 +15,17 @@ import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.ShownRefund;
-import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Adyen's adapter, for version 72 of its Checkout API. It can only send: no operation reads a refund or a payment. Thread-safe. */
-final class AdyenGateway implements ProviderGateway {
+final class AdyenGateway extends HttpGateway {
 
     /** Adyen's references have 16 characters. One of another length is still stored, if it fits. */
     static final Pattern REFERENCE = Pattern.compile("[A-Za-z0-9]{1,255}");
@@ -47,22 +44,8 @@ final class AdyenGateway implements ProviderGateway {
     /** Adyen takes no free text as a reason. */
     private static final Set<String> REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
 
-    private final ProviderSettings settings;
-    private final SingleAttemptHttpClient http;
-
     AdyenGateway(ProviderSettings settings) {
-        this.settings = settings;
-        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
+        super(settings);
     }
 
     @Override
@@ -101,7 +84,7 @@ final class AdyenGateway implements ProviderGateway {
     @Override
     public ProviderResult send(CallOrder order) {
         requirePaymentId(order.providerPaymentId());
-        String body = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        String body = storedRequest(order);
         HttpRequest.Builder post = settings.request("/v72/payments/" + order.providerPaymentId() + "/refunds")
                 .header("X-API-Key", settings.get("api-key"))
                 .header("Idempotency-Key", order.providerKey().value())

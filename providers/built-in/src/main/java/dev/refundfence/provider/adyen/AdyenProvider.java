@@ -10,8 +10,8 @@ import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.provider.common.BuiltInProvider;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Adyen as a provider. {@code docs/providers/adyen.md} describes its settings. */
-public final class AdyenProvider implements ProviderType {
+public final class AdyenProvider extends BuiltInProvider {
 
     private static final URI TEST = URI.create("https://checkout-test.adyen.com");
 
@@ -38,19 +38,8 @@ public final class AdyenProvider implements ProviderType {
 
     private static final Pattern ACCOUNT = Pattern.compile("[A-Za-z0-9_.-]{1,80}/(test|live)");
 
-    @Override
-    public String name() {
-        return "adyen";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return CONTRACT;
-    }
-
-    @Override
-    public URI address() {
-        return TEST;
+    public AdyenProvider() {
+        super("adyen", CONTRACT, TEST);
     }
 
     @Override

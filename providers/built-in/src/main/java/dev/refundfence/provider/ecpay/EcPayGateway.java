@@ -5,23 +5,20 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.provider.WholeDollars;
+import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** ECPay's adapter, for the card calls of its all-in-one API. It only refunds, and never voids or captures. Thread-safe. */
-final class EcPayGateway implements ProviderGateway {
+final class EcPayGateway extends HttpGateway {
 
     private static final int MOST_REMEMBERED = 10_000;
 
@@ -31,25 +28,11 @@ final class EcPayGateway implements ProviderGateway {
     private static final String UNCONFIRMED = "ECPay does not say whether the payment's gwsr belongs to its"
             + " MerchantTradeNo; send the refund only if ECPay's dashboard shows both on one order";
 
-    private final ProviderSettings settings;
-    private final SingleAttemptHttpClient http;
-
     /** A trade's numbers never change, and ECPay locks out those who call too often. */
     private final Set<EcPayTrade> confirmed = ConcurrentHashMap.newKeySet();
 
     EcPayGateway(ProviderSettings settings) {
-        this.settings = settings;
-        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
+        super(settings);
     }
 
     @Override
@@ -74,7 +57,7 @@ final class EcPayGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order) {
-        String stored = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        String stored = storedRequest(order);
         EcPayTrade trade = EcPayTrade.of(order.providerPaymentId());
         return EcPayReplies.toSend(
                 settings.get("merchant-id"), trade, post("/CreditDetail/DoAction", EcPayForm.fields(stored)));

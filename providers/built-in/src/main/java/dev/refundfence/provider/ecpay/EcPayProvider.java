@@ -9,8 +9,8 @@ import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WholeDollars;
+import dev.refundfence.provider.common.BuiltInProvider;
 import java.net.URI;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -22,7 +22,7 @@ import java.util.List;
  * ECPay as a provider, for card payments. Its own settings are {@code merchant-id}, {@code hash-key}, {@code hash-iv} and
  * {@code credit-check-code}.
  */
-public final class EcPayProvider implements ProviderType {
+public final class EcPayProvider extends BuiltInProvider {
 
     private static final String STAGING = "payment-stage.ecpay.com.tw";
 
@@ -40,19 +40,8 @@ public final class EcPayProvider implements ProviderType {
                     false,
                     new AccountTerms.Window(LocalTime.of(20, 5), LocalTime.of(20, 35), ZoneId.of("Asia/Taipei"))));
 
-    @Override
-    public String name() {
-        return "ecpay";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return CONTRACT;
-    }
-
-    @Override
-    public URI address() {
-        return URI.create("https://payment.ecpay.com.tw");
+    public EcPayProvider() {
+        super("ecpay", CONTRACT, URI.create("https://payment.ecpay.com.tw"));
     }
 
     @Override

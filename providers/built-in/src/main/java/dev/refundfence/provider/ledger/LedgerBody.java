@@ -1,35 +1,22 @@
 package dev.refundfence.provider.ledger;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ShownRefund;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a ledger reply or webhook: an entry, a list, a problem, or something unreadable. */
-final class LedgerBody {
-
-    // A duplicate field or trailing content is ambiguous, so the whole body counts as unreadable.
-    private static final ObjectReader JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build()
-            .reader();
+record LedgerBody(Json json, String text) {
 
     // The fields stored as evidence. The wallet's balance is left out as personal data.
     private static final List<String> KEPT = List.of(
@@ -48,32 +35,15 @@ final class LedgerBody {
 
     private static final String EVENT_TIME = "timestamp";
 
-    private final JsonNode json;
-    private final String text;
-
-    private LedgerBody(JsonNode json, String text) {
-        this.json = json;
-        this.text = text;
-    }
-
     static LedgerBody of(String text) {
-        try {
-            JsonNode json = JSON.readTree(text);
-            return new LedgerBody(json.isObject() ? json : MissingNode.getInstance(), text);
-        } catch (IOException unreadable) {
-            // Not JSON, such as a proxy's error page or a truncated reply. The text is kept as evidence but not
-            // interpreted.
-            return new LedgerBody(MissingNode.getInstance(), text);
-        }
+        return new LedgerBody(Json.of(text), text);
     }
 
     /** The entry in a webhook. Refund webhooks omit {@code op}, so it is added here, and so is the event's time. */
     static LedgerBody ofEvent(String text) {
-        LedgerBody event = of(text);
-        if (event.string("type").startsWith("refund.") && event.json.path("data") instanceof ObjectNode entry) {
-            return new LedgerBody(entry.deepCopy().put("op", "REFUND").put(EVENT_TIME, event.string(EVENT_TIME)), text);
-        }
-        return new LedgerBody(MissingNode.getInstance(), text);
+        Json event = Json.of(text);
+        Json entry = event.object("data").with("op", "REFUND").with(EVENT_TIME, event.string(EVENT_TIME));
+        return event.string("type").startsWith("refund.") ? new LedgerBody(entry, text) : of("");
     }
 
     /** When the ledger made this webhook; null for a reply, or if the time is unreadable. */
@@ -95,30 +65,28 @@ final class LedgerBody {
     /** The entry, if every field of one is there and has the right type; else null. */
     @Nullable
     LedgerEntry entry() {
-        boolean complete = hasText("op", "status", "tx_id", "account_id", "currency")
-                && isInteger("amount_minor")
-                && isInteger("refunded_minor");
-        return complete
+        Long amount = json.number("amount_minor");
+        Long refunded = json.number("refunded_minor");
+        return hasText("op", "status", "tx_id", "account_id", "currency") && amount != null && refunded != null
                 ? new LedgerEntry(
                         string("op"),
                         string("status"),
                         string("tx_id"),
                         string("ref_tx"),
                         string("account_id"),
-                        json.path("amount_minor").asLong(),
+                        amount,
                         string("currency"),
-                        json.path("refunded_minor").asLong())
+                        refunded)
                 : null;
     }
 
     /** The items of a list page; null if this is not a list. */
     @Nullable
     List<LedgerBody> items() {
-        return json.path("items") instanceof ArrayNode items
-                ? StreamSupport.stream(items.spliterator(), false)
-                        .map(item -> new LedgerBody(item, item.toString()))
-                        .toList()
-                : null;
+        List<Json> items = json.items("items");
+        return items == null
+                ? null
+                : items.stream().map(item -> new LedgerBody(item, "")).toList();
     }
 
     /** Where the next page begins; empty if this was the last one. */
@@ -150,28 +118,21 @@ final class LedgerBody {
     }
 
     private @Nullable Money refunded() {
-        boolean isAmount = isInteger("refunded_minor") && Money.isCurrency(string("currency"));
-        return isAmount ? new Money(json.path("refunded_minor").asLong(), string("currency")) : null;
+        Long minor = json.number("refunded_minor");
+        return minor != null && Money.isCurrency(string("currency")) ? new Money(minor, string("currency")) : null;
     }
 
     private String payload() {
-        if (!(json instanceof ObjectNode object)) {
-            return Bounded.excerpt(text);
-        }
-        return Bounded.excerpt(object.deepCopy().retain(KEPT).toString());
+        // A body that is no JSON object, such as a proxy's error page, is stored as it came.
+        return Bounded.excerpt(json.has() ? json.retain(KEPT).whole() : text);
     }
 
     private boolean hasText(String... fields) {
-        return List.of(fields).stream().allMatch(field -> json.path(field).isTextual());
-    }
-
-    private boolean isInteger(String field) {
-        JsonNode number = json.path(field);
-        return number.isIntegralNumber() && number.canConvertToLong();
+        return Stream.of(fields).allMatch(json::isString);
     }
 
     String string(String field) {
-        return json.path(field).isTextual() ? json.path(field).textValue() : "";
+        return json.string(field);
     }
 
     /**

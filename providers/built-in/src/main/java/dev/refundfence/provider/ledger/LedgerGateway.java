@@ -9,14 +9,12 @@ import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Refunds;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.SingleAttemptHttpClient;
+import dev.refundfence.provider.common.HttpGateway;
 import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
@@ -25,13 +23,12 @@ import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The ledger's adapter. It refunds a debit to its wallet, and looks a refund up by our key or in the debit's list. Thread-safe. */
-public final class LedgerGateway implements ProviderGateway {
+public final class LedgerGateway extends HttpGateway {
 
     // An entry's id becomes a path segment, so "." and ".." are excluded.
     private static final Pattern TX_ID = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._:@-]{1,128}");
@@ -39,24 +36,11 @@ public final class LedgerGateway implements ProviderGateway {
     private static final byte[] NO_BODY = {};
     private static final int LARGEST_PAGE = 500;
 
-    private final ProviderSettings settings;
     private final Signer signer;
-    private final SingleAttemptHttpClient http;
 
     LedgerGateway(ProviderSettings settings, Signer signer) {
-        this.settings = settings;
+        super(settings);
         this.signer = signer;
-        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
     }
 
     @Override
@@ -84,8 +68,7 @@ public final class LedgerGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order) {
-        String request = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
-        byte[] body = request.getBytes(StandardCharsets.UTF_8);
+        byte[] body = storedRequest(order).getBytes(StandardCharsets.UTF_8);
         URI refunds = at("refunds");
         String key = order.providerKey().value();
         HttpRequest.Builder refund = signed(refunds, Signable.of("POST", refunds, body, key))
@@ -132,16 +115,16 @@ public final class LedgerGateway implements ProviderGateway {
         if (debit == null
                 ? reply == null || reply.status() != 404 || !body.code().equals("not_found")
                 : !Money.isCurrency(debit.currency())) {
-            return unlisted(new PaymentRead.NoAnswer(LedgerReplies.unread(reply, body)));
+            return new PaymentResult(new PaymentRead.NoAnswer(LedgerReplies.unread(reply, body)));
         }
         if (debit == null
                 || !debit.op().equals("DEBIT")
                 || !debit.status().equals("OK")
                 || !debit.accountId().equals(payment.accountId())) {
-            return unlisted(
+            return new PaymentResult(
                     new PaymentRead.Shown(new Money(0, query.amount().currency()), null, false, Refunds.EXPLAINED));
         }
-        PaymentResult listed = ProviderGateway.super.readPayment(query);
+        PaymentResult listed = super.readPayment(query);
         if (!(listed.read() instanceof PaymentRead.Shown list)) {
             return listed;
         }
@@ -154,10 +137,6 @@ public final class LedgerGateway implements ProviderGateway {
         Refunds refunds = shown < debit.refundedMinor() ? Refunds.UNEXPLAINED : list.refunds();
         return new PaymentResult(
                 new PaymentRead.Shown(debit.amount(), null, false, refunds), listed.refunds(), List.of());
-    }
-
-    private static PaymentResult unlisted(PaymentRead read) {
-        return new PaymentResult(read, List.of(), List.of());
     }
 
     static boolean isTxId(String text) {

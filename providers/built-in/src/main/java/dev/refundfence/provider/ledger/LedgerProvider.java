@@ -1,11 +1,10 @@
 package dev.refundfence.provider.ledger;
 
 import dev.refundfence.core.Scope;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.provider.common.BuiltInProvider;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
 import java.net.URI;
@@ -17,21 +16,10 @@ import java.util.List;
  * The ledger as a provider. Its own settings are {@code client} and {@code secret}. The ledger scopes keys by client, so another address
  * or client is another account: a refund sent to one cannot be looked up at the other.
  */
-public final class LedgerProvider implements ProviderType {
+public final class LedgerProvider extends BuiltInProvider {
 
-    @Override
-    public String name() {
-        return "ledger";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return LedgerContract.USUAL;
-    }
-
-    @Override
-    public URI address() {
-        return URI.create("http://127.0.0.1:8090");
+    public LedgerProvider() {
+        super("ledger", LedgerContract.USUAL, URI.create("http://127.0.0.1:8090"));
     }
 
     @Override

@@ -17,10 +17,10 @@ import java.util.Map;
  * Reads the ledger's webhooks. The Standard Webhooks library verifies them in constant time, and tolerates five minutes of clock
  * difference in both directions.
  */
-public final class LedgerWebhooks implements WebhookReader {
+final class LedgerWebhooks implements WebhookReader {
 
     /** Two during a rotation. */
-    public static final int MAX_SECRETS = 2;
+    private static final int MAX_SECRETS = 2;
 
     private static final String ID = "webhook-id";
 
@@ -35,7 +35,7 @@ public final class LedgerWebhooks implements WebhookReader {
      * @param secrets {@code whsec_} and base64
      * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
      */
-    public LedgerWebhooks(List<String> secrets) {
+    LedgerWebhooks(List<String> secrets) {
         if (secrets.isEmpty() || secrets.size() > MAX_SECRETS) {
             throw new IllegalArgumentException("must be one, or two while the provider changes from one to the other");
         }

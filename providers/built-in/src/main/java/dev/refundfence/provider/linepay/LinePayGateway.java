@@ -8,41 +8,24 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.provider.WholeDollars;
+import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
 import java.util.Base64;
-import java.util.Objects;
 import java.util.UUID;
 
 /** LINE Pay's adapter, for version 4 of its Online API. Thread-safe. */
-final class LinePayGateway implements ProviderGateway {
+final class LinePayGateway extends HttpGateway {
 
     /** A payment comes with all its products and refunds. */
     private static final int MAX_BODY_BYTES = 1024 * 1024;
 
     private static final String PAYMENTS = "/v4/payments";
 
-    private final ProviderSettings settings;
-    private final SingleAttemptHttpClient http;
-
     LinePayGateway(ProviderSettings settings) {
-        this.settings = settings;
-        this.http = settings.http(MAX_BODY_BYTES);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
+        super(settings, MAX_BODY_BYTES);
     }
 
     @Override
@@ -66,7 +49,7 @@ final class LinePayGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order) {
-        String body = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        String body = storedRequest(order);
         requirePaymentId(order.providerPaymentId());
         String path = PAYMENTS + "/" + order.providerPaymentId() + "/refund";
         HttpResult result = http.exchange(signed(settings.request(path), path, body), "POST", body.getBytes(UTF_8));

@@ -8,15 +8,15 @@ import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WholeDollars;
+import dev.refundfence.provider.common.BuiltInProvider;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** LINE Pay in Taiwan as a provider. Its own settings are {@code channel-id} and {@code channel-secret}. */
-public final class LinePayProvider implements ProviderType {
+public final class LinePayProvider extends BuiltInProvider {
 
     static final String CHANNEL_ID = "channel-id";
     static final String CHANNEL_SECRET = "channel-secret";
@@ -34,19 +34,8 @@ public final class LinePayProvider implements ProviderType {
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(20), 2),
             new Terms(false, true, WholeDollars.EXPONENTS, true));
 
-    @Override
-    public String name() {
-        return "linepay";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return CONTRACT;
-    }
-
-    @Override
-    public URI address() {
-        return URI.create("https://api-pay.line.me");
+    public LinePayProvider() {
+        super("linepay", CONTRACT, URI.create("https://api-pay.line.me"));
     }
 
     @Override

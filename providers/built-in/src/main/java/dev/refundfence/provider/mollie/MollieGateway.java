@@ -14,16 +14,14 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Refunds;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
-import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.common.HttpGateway;
 import java.math.BigDecimal;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Mollie's adapter, for version 2 of its API. Thread-safe. */
-final class MollieGateway implements ProviderGateway {
+final class MollieGateway extends HttpGateway {
 
     /** Far larger than a page of 250 refunds with their metadata. */
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
@@ -45,22 +43,8 @@ final class MollieGateway implements ProviderGateway {
     /** The metadata may have 1 kB, and Mollie may store a character as an escape of six bytes. */
     private static final int LONGEST_ORDER_NUMBER = 128;
 
-    private final ProviderSettings settings;
-    private final SingleAttemptHttpClient http;
-
     MollieGateway(ProviderSettings settings) {
-        this.settings = settings;
-        this.http = settings.http(MAX_BODY_BYTES);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
+        super(settings, MAX_BODY_BYTES);
     }
 
     @Override
@@ -100,7 +84,7 @@ final class MollieGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order) {
-        String body = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        String body = storedRequest(order);
         HttpRequest.Builder post = request(payment(order.providerPaymentId()) + "/refunds")
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", order.providerKey().value());

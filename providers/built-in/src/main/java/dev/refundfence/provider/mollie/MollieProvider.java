@@ -12,8 +12,8 @@ import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.provider.common.BuiltInProvider;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Mollie as a provider. {@code docs/providers/mollie.md} describes its settings. */
-public final class MollieProvider implements ProviderType {
+public final class MollieProvider extends BuiltInProvider {
 
     // The key is kept for an hour, which is less than a request may be in flight, so nothing is ever resent.
     private static final ProviderContract CONTRACT = ProviderContract.SILENT
@@ -41,19 +41,8 @@ public final class MollieProvider implements ProviderType {
 
     private static final Pattern KEY = Pattern.compile("(live|test)_[A-Za-z0-9]{10,250}");
 
-    @Override
-    public String name() {
-        return "mollie";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return CONTRACT;
-    }
-
-    @Override
-    public URI address() {
-        return URI.create("https://api.mollie.com");
+    public MollieProvider() {
+        super("mollie", CONTRACT, URI.create("https://api.mollie.com"));
     }
 
     @Override

@@ -4,40 +4,24 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Sending;
-import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.WholeDollars;
+import dev.refundfence.provider.common.HttpGateway;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Objects;
 
 /** NewebPay's adapter, for its card calls. It only refunds, and never voids or captures. Thread-safe. */
-final class NewebPayGateway implements ProviderGateway {
+final class NewebPayGateway extends HttpGateway {
 
     /** How the id of a composite shop begins, whose payments are found only with another parameter. */
     private static final String COMPOSITE = "MS5";
 
-    private final ProviderSettings settings;
     private final NewebPayKeys keys;
-    private final SingleAttemptHttpClient http;
 
     NewebPayGateway(ProviderSettings settings) {
-        this.settings = settings;
+        super(settings);
         this.keys = new NewebPayKeys(settings.get("hash-key"), settings.get("hash-iv"));
-        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
     }
 
     @Override
@@ -65,7 +49,7 @@ final class NewebPayGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order, Sending sending) {
-        String stored = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        String stored = storedRequest(order);
         NewebPayTrade trade = trade(order.providerPaymentId());
         String form = "RespondType=JSON&Version=1.1&" + stored + "&TimeStamp="
                 + sending.begunAt().getEpochSecond();

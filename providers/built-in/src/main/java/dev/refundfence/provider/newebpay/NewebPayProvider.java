@@ -9,8 +9,8 @@ import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WholeDollars;
+import dev.refundfence.provider.common.BuiltInProvider;
 import java.net.URI;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -22,7 +22,7 @@ import java.util.List;
  * NewebPay as a provider, for whole refunds of card payments. Its own settings are {@code merchant-id}, {@code hash-key} and
  * {@code hash-iv}.
  */
-public final class NewebPayProvider implements ProviderType {
+public final class NewebPayProvider extends BuiltInProvider {
 
     private static final String STAGING = "ccore.newebpay.com";
 
@@ -41,19 +41,8 @@ public final class NewebPayProvider implements ProviderType {
                     false,
                     new AccountTerms.Window(LocalTime.of(20, 55), LocalTime.of(21, 5), ZoneId.of("Asia/Taipei"))));
 
-    @Override
-    public String name() {
-        return "newebpay";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return CONTRACT;
-    }
-
-    @Override
-    public URI address() {
-        return URI.create("https://core.newebpay.com");
+    public NewebPayProvider() {
+        super("newebpay", CONTRACT, URI.create("https://core.newebpay.com"));
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class PayPalApi {
 
     /** Far larger than an order with all its items and refunds. */
-    private static final int MAX_BODY_BYTES = 1024 * 1024;
+    static final int MAX_BODY_BYTES = 1024 * 1024;
 
     /** A token is renewed this long before it ends, or at half its life, so that the send after a read finds it valid. */
     private static final Duration MARGIN = Duration.ofMinutes(10);
@@ -28,9 +28,9 @@ final class PayPalApi {
     /** {@code renewAt}: by {@link System#nanoTime}. */
     private record Token(String value, long renewAt) {}
 
-    PayPalApi(ProviderSettings settings) {
+    PayPalApi(ProviderSettings settings, SingleAttemptHttpClient http) {
         this.settings = settings;
-        this.http = settings.http(MAX_BODY_BYTES);
+        this.http = http;
     }
 
     /** A read, after a new token if one is due. If none can be had, the result is that of the request for it. */

@@ -7,9 +7,7 @@ import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.Listing;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
@@ -18,6 +16,7 @@ import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.common.HttpGateway;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.URLEncoder;
@@ -32,28 +31,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** PayPal's adapter, for version 2 of its Payments API. A payment is a capture. Thread-safe. */
-final class PayPalGateway implements ProviderGateway {
+final class PayPalGateway extends HttpGateway {
 
     private static final int LONGEST_INVOICE_ID = 127;
     private static final int LONGEST_NOTE = 255;
     private static final int KEY_IN_INVOICE_ID = 8;
 
     final PayPalApi api;
-    private final ProviderSettings settings;
 
     PayPalGateway(ProviderSettings settings) {
-        this.settings = settings;
-        this.api = new PayPalApi(settings);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
+        super(settings, PayPalApi.MAX_BODY_BYTES);
+        this.api = new PayPalApi(settings, http);
     }
 
     // One spelling only: two ids of one capture would be two payments, each with its own balance.
@@ -107,7 +95,7 @@ final class PayPalGateway implements ProviderGateway {
                 .header("PayPal-Request-Id", order.providerKey().value())
                 // Otherwise the reply has no amount.
                 .header("Prefer", "return=representation");
-        String body = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        String body = storedRequest(order);
         return PayPalReplies.toSend(order, api.post(post, body));
     }
 

@@ -12,8 +12,8 @@ import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.provider.common.BuiltInProvider;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 
 /** PayPal as a provider. {@code docs/providers/paypal.md} describes its settings. */
-public final class PayPalProvider implements ProviderType {
+public final class PayPalProvider extends BuiltInProvider {
 
     /** Currencies that PayPal takes without decimals, although ISO 4217 gives them two. */
     static final Map<String, Integer> COARSER_THAN_ISO = Map.of("HUF", 0, "TWD", 0);
@@ -39,19 +39,8 @@ public final class PayPalProvider implements ProviderType {
             // Only a read shows a dispute, because a webhook's body can be forged.
             .with(new Terms(false, true, COARSER_THAN_ISO, true));
 
-    @Override
-    public String name() {
-        return "paypal";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return CONTRACT;
-    }
-
-    @Override
-    public URI address() {
-        return LIVE;
+    public PayPalProvider() {
+        super("paypal", CONTRACT, LIVE);
     }
 
     @Override

@@ -1,22 +1,15 @@
 package dev.refundfence.provider.stripe;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Bounded;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.ShownRefund;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -25,20 +18,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The body of a Stripe reply or event: a refund, a list, an error, or something unreadable. The model classes of Stripe's library are not
  * used, because they fill in missing fields and are tied to one API version.
  */
-final class StripeBody {
-
-    // A duplicate field or trailing content is ambiguous, so the whole body counts as unreadable.
-    private static final ObjectReader JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build()
-            .reader();
+record StripeBody(Json json, String text) {
 
     // The fields stored as the payload. The recipient is left out, because that is personal data.
     // An error's message is stored separately, as the reply's reason.
@@ -74,23 +60,8 @@ final class StripeBody {
     /** The last epoch second of the year 9999. */
     private static final long LAST_SECOND = 253_402_300_799L;
 
-    private final JsonNode json;
-    private final String text;
-
-    private StripeBody(JsonNode json, String text) {
-        this.json = json;
-        this.text = text;
-    }
-
     static StripeBody of(String text) {
-        try {
-            JsonNode json = JSON.readTree(text);
-            return new StripeBody(json.isObject() ? json : MissingNode.getInstance(), text);
-        } catch (IOException unreadable) {
-            // Not JSON, such as a proxy's error page or a truncated reply. The text is kept as evidence but not
-            // interpreted.
-            return new StripeBody(MissingNode.getInstance(), text);
-        }
+        return new StripeBody(Json.of(text), text);
     }
 
     /** The object in an event. */
@@ -100,8 +71,10 @@ final class StripeBody {
 
     /** For a charge, its newest refund, which has no fields if it lists none. Any other object is returned as it is. */
     StripeBody refund() {
-        JsonNode newest = at("refunds", "data").path(0);
-        return isCharge() ? new StripeBody(newest, newest.toString()) : this;
+        if (!isCharge()) {
+            return this;
+        }
+        return elements("refunds", "data").stream().findFirst().orElseGet(() -> of(""));
     }
 
     private boolean isCharge() {
@@ -139,35 +112,24 @@ final class StripeBody {
 
     /** A text field, at any depth; empty if there is none. */
     String string(String... path) {
-        JsonNode field = at(path);
-        return field.isTextual() ? field.textValue() : "";
-    }
-
-    private JsonNode at(String... path) {
-        JsonNode field = json;
-        for (String name : path) {
-            field = field.path(name);
-        }
-        return field;
+        return json.string(path);
     }
 
     /** The refund, if every field that matters is there and has the right type; else null. */
     @Nullable
     StripeEntry entry() {
-        JsonNode amount = json.path("amount");
-        boolean complete = string("object").equals("refund")
-                && ID.matcher(string("id")).matches()
-                && !string("currency").isEmpty()
-                && amount.isIntegralNumber()
-                && amount.canConvertToLong();
-        if (!complete) {
+        Long amount = json.number("amount");
+        if (!string("object").equals("refund")
+                || !ID.matcher(string("id")).matches()
+                || string("currency").isEmpty()
+                || amount == null) {
             return null;
         }
         String ourKey = string("metadata", StripeRequest.PROVIDER_KEY);
         return new StripeEntry(
                 string("id"),
                 string("status"),
-                amount.asLong(),
+                amount,
                 string("currency"),
                 idIn("payment_intent").isEmpty() ? idIn("charge") : idIn("payment_intent"),
                 ourKey.isEmpty() ? null : ourKey,
@@ -188,23 +150,18 @@ final class StripeBody {
     /** The object's amount; null unless it is above zero and valid in a known currency. */
     @Nullable
     Money amount() {
-        JsonNode amount = json.path("amount");
-        return amount.isIntegralNumber() && amount.canConvertToLong() && amount.longValue() > 0
-                ? StripeAmounts.fromWire(amount.longValue(), string("currency"))
-                : null;
+        Long amount = json.number("amount");
+        return amount != null && amount > 0 ? StripeAmounts.fromWire(amount, string("currency")) : null;
     }
 
     /** For a balance, what is available in that currency, which may be negative; null if it shows none. */
     @Nullable
     Money available(String currency) {
-        for (JsonNode funds : json.path("available")) {
-            JsonNode amount = funds.path("amount");
-            if (funds.path("currency").asText().equalsIgnoreCase(currency)
-                    && amount.isIntegralNumber()
-                    && amount.canConvertToLong()) {
-                Money size = StripeAmounts.fromWire(
-                        Math.abs(amount.longValue()), funds.path("currency").asText());
-                return size == null ? null : new Money(Long.signum(amount.longValue()) * size.minor(), size.currency());
+        for (StripeBody funds : elements("available")) {
+            Long amount = funds.json.number("amount");
+            if (funds.string("currency").equalsIgnoreCase(currency) && amount != null) {
+                Money size = StripeAmounts.fromWire(Math.abs(amount), funds.string("currency"));
+                return size == null ? null : new Money(Long.signum(amount) * size.minor(), size.currency());
             }
         }
         return null;
@@ -217,45 +174,45 @@ final class StripeBody {
     }
 
     private @Nullable Instant time(String... path) {
-        JsonNode seconds = at(path);
-        // Not every number is a valid time.
-        boolean isTime = seconds.isIntegralNumber()
-                && seconds.canConvertToLong()
-                && seconds.longValue() > 0
-                && seconds.longValue() <= LAST_SECOND;
-        return isTime ? Instant.ofEpochSecond(seconds.longValue()) : null;
+        Long seconds = json.number(path);
+        return seconds != null && seconds > 0 && seconds <= LAST_SECOND ? Instant.ofEpochSecond(seconds) : null;
     }
 
     // The id in a field, which may hold the expanded object instead.
     String idIn(String... path) {
-        JsonNode field = at(path);
-        JsonNode id = field.isObject() ? field.path("id") : field;
-        return id.isTextual() ? id.textValue() : "";
+        return json.isString(path) ? json.string(path) : json.object(path).string("id");
     }
 
     /** The expanded object in a field; it has no fields if there is none. */
     StripeBody object(String field) {
-        return new StripeBody(json.path(field), json.path(field).toString());
+        return new StripeBody(json.object(field), "");
+    }
+
+    /** The elements of an array field; empty if there is no array. */
+    private List<StripeBody> elements(String... path) {
+        List<Json> items = json.items(path);
+        return items == null
+                ? List.of()
+                : items.stream().map(item -> new StripeBody(item, "")).toList();
     }
 
     /** A field that holds a whole number of zero or more; else null. */
     @Nullable
     Long number(String field) {
-        JsonNode number = json.path(field);
-        return number.isIntegralNumber() && number.canConvertToLong() && number.longValue() >= 0
-                ? number.longValue()
-                : null;
+        Long number = json.number(field);
+        return number != null && number >= 0 ? number : null;
     }
 
     /** Whether the field is there, and its value is null. */
     boolean isNull(String field) {
-        return json.path(field).isNull();
+        return json.isNull(field);
     }
 
     /** A field that holds true or false; else null. */
     @Nullable
     Boolean flag(String field) {
-        return json.path(field).isBoolean() ? json.path(field).booleanValue() : null;
+        String value = json.scalar(field);
+        return json.isString(field) || !value.matches("true|false") ? null : Boolean.valueOf(value);
     }
 
     /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event. */
@@ -276,8 +233,9 @@ final class StripeBody {
         BigDecimal kept = BigDecimal.ZERO;
         // Counted, because a second chargeback of the whole may have another exchange rate than the first.
         int unreversed = 0;
-        for (JsonNode move : json.path("balance_transactions")) {
-            BigDecimal out = BigDecimal.valueOf(move.path("amount").longValue()).negate();
+        for (StripeBody move : elements("balance_transactions")) {
+            BigDecimal out = BigDecimal.valueOf(Objects.requireNonNullElse(move.json.number("amount"), 0L))
+                    .negate();
             taken = taken.max(out);
             kept = kept.add(out);
             unreversed += out.signum();
@@ -316,11 +274,7 @@ final class StripeBody {
     /** The items of a list page; null if this is not a list. */
     @Nullable
     List<StripeBody> items() {
-        return string("object").equals("list") && json.path("data") instanceof ArrayNode items
-                ? StreamSupport.stream(items.spliterator(), false)
-                        .map(item -> new StripeBody(item, item.toString()))
-                        .toList()
-                : null;
+        return string("object").equals("list") && json.items("data") != null ? elements("data") : null;
     }
 
     /** Whether this is certainly the last page. */
@@ -346,18 +300,10 @@ final class StripeBody {
     }
 
     private String payload() {
-        if (!(json instanceof ObjectNode object)) {
-            return Bounded.excerpt(text);
-        }
-        ObjectNode kept = object.deepCopy();
-        if (kept.path("error") instanceof ObjectNode error) {
-            return Bounded.excerpt(error.retain(KEPT_OF_ERROR).toString());
-        }
-        kept.retain(KEPT);
-        if (kept.path("metadata") instanceof ObjectNode metadata) {
-            metadata.retain(KEPT_OF_METADATA);
-        }
-        return Bounded.excerpt(kept.toString());
+        Json error = json.object("error");
+        Json kept = error.has() ? error.retain(KEPT_OF_ERROR) : json.retain(KEPT).retain(KEPT_OF_METADATA, "metadata");
+        // A body that is no JSON object, such as a proxy's error page, is stored as it came.
+        return Bounded.excerpt(json.has() ? kept.whole() : text);
     }
 
     /**

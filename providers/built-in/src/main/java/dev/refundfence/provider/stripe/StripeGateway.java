@@ -6,15 +6,13 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Split;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
-import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -25,29 +23,15 @@ import org.jspecify.annotations.Nullable;
  * Stripe's adapter, for version 1 of its API. Stripe's library is not used to send, because its HTTP client repeats a POST whose
  * connection closed without a reply, and no setting prevents that. Thread-safe.
  */
-final class StripeGateway implements ProviderGateway {
+final class StripeGateway extends HttpGateway {
 
     static final String REFUNDS = "/v1/refunds";
 
     /** Far larger than a page of 100 refunds with their metadata. */
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
 
-    private final ProviderSettings settings;
-    private final SingleAttemptHttpClient http;
-
     StripeGateway(ProviderSettings settings) {
-        this.settings = settings;
-        this.http = settings.http(MAX_BODY_BYTES);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
+        super(settings, MAX_BODY_BYTES);
     }
 
     @Override
@@ -88,8 +72,7 @@ final class StripeGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order) {
-        StripeRequest stored = StripeRequest.parse(
-                Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send"));
+        StripeRequest stored = StripeRequest.parse(storedRequest(order));
         HttpRequest.Builder post = request(REFUNDS, stored.version())
                 .header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8")
                 .header("Idempotency-Key", order.providerKey().value());

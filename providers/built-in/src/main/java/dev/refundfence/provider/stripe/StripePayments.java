@@ -434,7 +434,29 @@ final class StripePayments {
         return path + "?" + StripeRequest.parameterFor(paymentId) + "=" + paymentId + "&limit=" + LARGEST_PAGE;
     }
 
+    /** {@code resources} names what a restricted API key must be allowed to read, for the error message. */
     private StripeBody fetch(String path, String resources) throws UnreadPaymentException {
-        return StripeReads.body(get.apply(path), resources);
+        return StripeBody.of(UnreadPaymentException.body(get.apply(path), reply -> refusal(reply, resources)));
+    }
+
+    private static @Nullable NotSent refusal(Replied reply, String resources) {
+        StripeBody body = StripeBody.of(reply.body());
+        int status = StripeReplies.isFromStripe(body) ? reply.status() : 0;
+        if (status == 401) {
+            return new NotSent(StopReason.CREDENTIALS_REFUSED);
+        }
+        if (status == 403) {
+            return new NotSent(
+                    StopReason.CREDENTIALS_REFUSED,
+                    "permission_missing: the API key needs read access to " + resources,
+                    null);
+        }
+        if (status == 404 && body.string("error", "code").equals("resource_missing")) {
+            return new NotSent(
+                    StopReason.PAYMENT_NOT_FOUND,
+                    "Stripe does not know the payment; its id is wrong, or the API key is of another account",
+                    null);
+        }
+        return null;
     }
 }

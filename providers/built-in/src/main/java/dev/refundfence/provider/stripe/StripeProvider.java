@@ -1,34 +1,22 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WebhookReader;
+import dev.refundfence.provider.common.BuiltInProvider;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Stripe as a provider. {@code docs/providers/stripe.md} describes its settings. */
-public final class StripeProvider implements ProviderType {
+public final class StripeProvider extends BuiltInProvider {
 
     // A publishable key (pk_) cannot refund, and a line break would corrupt the header.
     private static final Pattern KEY = Pattern.compile("(sk|rk)_[A-Za-z0-9_]{3,250}");
 
-    @Override
-    public String name() {
-        return "stripe";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return StripeContract.USUAL;
-    }
-
-    @Override
-    public URI address() {
-        return URI.create("https://api.stripe.com");
+    public StripeProvider() {
+        super("stripe", StripeContract.USUAL, URI.create("https://api.stripe.com"));
     }
 
     @Override

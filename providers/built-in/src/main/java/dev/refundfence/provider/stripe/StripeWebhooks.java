@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Verifies and reads Stripe's webhooks (https://docs.stripe.com/webhooks#verify-manually). Thread-safe. */
-public final class StripeWebhooks implements WebhookReader {
+final class StripeWebhooks implements WebhookReader {
 
     /** How far the signature's time may be from ours, in both directions. It is the default of Stripe's libraries. */
     static final long TOLERANCE_SECONDS = 300;
@@ -43,7 +43,7 @@ public final class StripeWebhooks implements WebhookReader {
      * @param secrets {@code whsec_…}: one per endpoint, two during a rotation
      * @throws IllegalArgumentException if a secret is malformed; the message does not contain it
      */
-    public StripeWebhooks(String account, List<String> secrets) {
+    StripeWebhooks(String account, List<String> secrets) {
         this(account, secrets, Clock.systemUTC());
     }
 

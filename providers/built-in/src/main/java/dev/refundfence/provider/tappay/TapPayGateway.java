@@ -9,39 +9,22 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Sending;
-import dev.refundfence.provider.SingleAttemptHttpClient;
 import dev.refundfence.provider.UnreadPaymentException;
 import dev.refundfence.provider.WholeDollars;
+import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
 import java.util.HexFormat;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** TapPay's adapter, for its Refund API and Record API. Thread-safe. */
-final class TapPayGateway implements ProviderGateway {
+final class TapPayGateway extends HttpGateway {
 
     private static final Pattern PAYMENT_ID = Pattern.compile("[A-Za-z0-9]{1,20}");
 
-    private final ProviderSettings settings;
-    private final SingleAttemptHttpClient http;
-
     TapPayGateway(ProviderSettings settings) {
-        this.settings = settings;
-        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return settings.contract();
-    }
-
-    @Override
-    public String account() {
-        return settings.account();
+        super(settings);
     }
 
     @Override
@@ -72,7 +55,7 @@ final class TapPayGateway implements ProviderGateway {
 
     @Override
     public ProviderResult send(CallOrder order, Sending sending) {
-        String stored = Objects.requireNonNull(order.sentRequest(), "sent_request must be stored before a send");
+        String stored = storedRequest(order);
         String body = with("bank_refund_id", bankRefundId(order.providerKey(), sending.refusedBefore()), stored);
         return ProviderResult.of(post("/tpc/transaction/refund", body), reply -> TapPayReplies.toSend(order, reply));
     }

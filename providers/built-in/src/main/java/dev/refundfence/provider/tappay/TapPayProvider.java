@@ -11,15 +11,15 @@ import dev.refundfence.provider.ProviderContract.Way;
 import dev.refundfence.provider.ProviderContract.Wire;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.WholeDollars;
+import dev.refundfence.provider.common.BuiltInProvider;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** TapPay as a provider. Its own settings are {@code merchant-id} and {@code partner-key}. */
-public final class TapPayProvider implements ProviderType {
+public final class TapPayProvider extends BuiltInProvider {
 
     static final String MERCHANT_ID = "merchant-id";
     static final String PARTNER_KEY = "partner-key";
@@ -40,19 +40,8 @@ public final class TapPayProvider implements ProviderType {
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(30), 2),
             new Terms(false, true, WholeDollars.EXPONENTS, true));
 
-    @Override
-    public String name() {
-        return "tappay";
-    }
-
-    @Override
-    public ProviderContract contract() {
-        return CONTRACT;
-    }
-
-    @Override
-    public URI address() {
-        return URI.create("https://prod.tappaysdk.com");
+    public TapPayProvider() {
+        super("tappay", CONTRACT, URI.create("https://prod.tappaysdk.com"));
     }
 
     @Override

@@ -11,6 +11,8 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.NeverSent;
 import dev.refundfence.provider.HttpResult.NoReply;
 import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,20 +40,27 @@ class SingleAttemptHttpClientTest {
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final Duration SHORT = Duration.ofMillis(300);
 
+    private static SingleAttemptHttpClient client(Duration connectTimeout, Duration readTimeout) {
+        ProviderContract contract =
+                ProviderContract.SILENT.with(new ProviderContract.Wire(connectTimeout, readTimeout, 1));
+        return new ProviderSettings(URI.create("http://unused"), "unused", contract, List.of(), Map.of())
+                .http(SingleAttemptHttpClient.MAX_BODY_BYTES);
+    }
+
     private static HttpResult call(SingleAttemptHttpClient wire, URI address, String method) {
         byte[] body = method.equals("GET") ? new byte[0] : "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
         return wire.exchange(HttpRequest.newBuilder(address.resolve("/x")), method, body);
     }
 
     private static HttpResult read(URI address) {
-        return call(new SingleAttemptHttpClient(LONG, SHORT), address, "GET");
+        return call(client(LONG, SHORT), address, "GET");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "POST"})
     void a_server_that_accepts_and_closes_gets_one_request_on_a_fresh_connection(String method) throws Exception {
         RawServer server = new RawServer(silence());
-        HttpResult answer = call(new SingleAttemptHttpClient(LONG, LONG), server.address(), method);
+        HttpResult answer = call(client(LONG, LONG), server.address(), method);
         server.close();
 
         assertThat(answer).isEqualTo(new NoReply("connection_lost"));
@@ -61,7 +71,7 @@ class SingleAttemptHttpClientTest {
     @ValueSource(strings = {"GET", "POST"})
     void a_server_that_accepts_and_closes_gets_one_request_on_a_reused_connection(String method) throws Exception {
         RawServer server = new RawServer(answering(200, "first"), silence());
-        SingleAttemptHttpClient wire = new SingleAttemptHttpClient(LONG, LONG);
+        SingleAttemptHttpClient wire = client(LONG, LONG);
         call(wire, server.address(), method);
         HttpResult answer = call(wire, server.address(), method);
         server.close();
@@ -87,7 +97,7 @@ class SingleAttemptHttpClientTest {
     @Test
     void a_reused_connection_is_really_reused() throws Exception {
         RawServer server = new RawServer(answering(200, "again"));
-        SingleAttemptHttpClient wire = new SingleAttemptHttpClient(LONG, LONG);
+        SingleAttemptHttpClient wire = client(LONG, LONG);
         call(wire, server.address(), "POST");
         call(wire, server.address(), "GET");
         server.close();
@@ -99,7 +109,7 @@ class SingleAttemptHttpClientTest {
     @Test
     void a_redirect_is_an_answer_and_is_not_followed() throws Exception {
         RawServer server = new RawServer(answering(307, "", "Location: /elsewhere"));
-        HttpResult answer = call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "POST");
+        HttpResult answer = call(client(LONG, LONG), server.address(), "POST");
         server.close();
 
         assertThat(answer)
@@ -130,7 +140,7 @@ class SingleAttemptHttpClientTest {
             }
             URI address = URI.create("http://127.0.0.1:" + full.getLocalPort());
 
-            HttpResult answer = call(new SingleAttemptHttpClient(SHORT, LONG), address, "POST");
+            HttpResult answer = call(client(SHORT, LONG), address, "POST");
 
             assertThat(answer).isEqualTo(new NeverSent("connect_timeout"));
             for (Socket socket : queue) {
@@ -167,7 +177,7 @@ class SingleAttemptHttpClientTest {
             strings = {"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf", "HTTP/1.1 20", "what is this\r\n\r\n"})
     void half_an_answer_is_no_answer(String half) throws Exception {
         try (RawServer server = new RawServer(saying(half))) {
-            assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "POST"))
+            assertThat(call(client(LONG, LONG), server.address(), "POST"))
                     .isEqualTo(new NoReply("connection_lost"));
             assertThat(server.requests()).hasSize(1);
         }
@@ -177,7 +187,7 @@ class SingleAttemptHttpClientTest {
     void a_body_larger_than_any_honest_one_is_not_read() throws Exception {
         String large = "x".repeat(SingleAttemptHttpClient.MAX_BODY_BYTES + 1);
         try (RawServer server = new RawServer(answering(200, large))) {
-            assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "GET"))
+            assertThat(call(client(LONG, LONG), server.address(), "GET"))
                     .isEqualTo(new NoReply("body_too_large"));
         }
     }
@@ -191,7 +201,7 @@ class SingleAttemptHttpClientTest {
             }
         };
         try (RawServer server = new RawServer(endless)) {
-            assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "GET"))
+            assertThat(call(client(LONG, LONG), server.address(), "GET"))
                     .isEqualTo(new NoReply("body_too_large"));
         }
     }
@@ -200,7 +210,7 @@ class SingleAttemptHttpClientTest {
     void the_largest_allowed_body_is_read() throws Exception {
         String large = "x".repeat(SingleAttemptHttpClient.MAX_BODY_BYTES);
         try (RawServer server = new RawServer(answering(200, large))) {
-            assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "GET"))
+            assertThat(call(client(LONG, LONG), server.address(), "GET"))
                     .isInstanceOfSatisfying(
                             Replied.class, heard -> assertThat(heard.body()).isEqualTo(large));
         }
@@ -210,7 +220,7 @@ class SingleAttemptHttpClientTest {
     @ValueSource(strings = {"", "soon", "-5", "1.5", "99999999999999999999", "Wed, 21 Oct 2026 07:28:00 GMT"})
     void a_wait_that_is_no_number_of_seconds_is_no_wait(String header) throws Exception {
         try (RawServer server = new RawServer(answering(429, "", "Retry-After: " + header))) {
-            assertThat(call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "POST"))
+            assertThat(call(client(LONG, LONG), server.address(), "POST"))
                     .isInstanceOfSatisfying(
                             Replied.class,
                             heard -> assertThat(heard.retryAfter()).isNull());
@@ -221,7 +231,7 @@ class SingleAttemptHttpClientTest {
     void an_interrupted_call_ends_at_once_and_stays_interrupted() throws Exception {
         try (RawServer server = new RawServer(hangingAfter(""))) {
             Thread.currentThread().interrupt();
-            HttpResult answer = call(new SingleAttemptHttpClient(LONG, LONG), server.address(), "POST");
+            HttpResult answer = call(client(LONG, LONG), server.address(), "POST");
 
             assertThat(Thread.interrupted()).isTrue();
             assertThat(answer).isIn(new NeverSent("interrupted"), new NoReply("interrupted"));
