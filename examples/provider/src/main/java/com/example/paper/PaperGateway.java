@@ -64,7 +64,10 @@ final class PaperGateway implements ProviderGateway {
         return http.exchange(request, method, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Only a refund, or the one status and {@code error} that Paper documents for this request, says anything. All else is unknown. */
+    /**
+     * Interprets a reply. It is either a refund, or the one {@code error} that Paper documents for this request, which
+     * has the outcome {@code meaning}. Anything else is unknown.
+     */
     private static ProviderResult read(CallOrder order, HttpResult http, String error, ProviderOutcome meaning) {
         return ProviderResult.of(http, reply -> {
             Json body = Json.of(reply.body());

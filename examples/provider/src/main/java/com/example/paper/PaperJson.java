@@ -33,7 +33,7 @@ final class PaperJson {
                 state);
     }
 
-    /** What may be stored. The customer's name is left out. */
+    /** The fields that are stored as evidence. The customer's name is left out. */
     static String evidence(Json json) {
         return json.keeping("id", "payment", "cents", "currency", "state", "error");
     }

@@ -13,12 +13,12 @@ public final class BoundedReader extends FilterReader {
     private long sinceLine;
     private int last = -1;
 
-    /** Closing this closes {@code reader}. */
+    /** Closing this reader closes {@code reader}. */
     public BoundedReader(Reader reader) {
         super(reader);
     }
 
-    /** Resets the count at the end of a line. */
+    /** Call this after each line, so that the limit applies to the next line anew. */
     public void lineEnded() {
         sinceLine = 0;
     }

@@ -56,12 +56,12 @@ public final class CsvFile implements Closeable {
         return lowerCase(names);
     }
 
-    /** For a file whose free texts are not read, and whose other values the caller checks. */
+    /** Stops treating text in a wrong encoding as an error. For a file whose free-text columns are not read. */
     public void allowUndecodable() {
         allowsUndecodable = true;
     }
 
-    /** Reads the following rows by the names in this one, for a file whose header is not its first row. */
+    /** Takes this row as the header of the following rows, for a file whose header is not its first row. */
     public void useAsHeader(CsvRow row) {
         header = lowerCase(row.cells());
     }
@@ -98,8 +98,8 @@ public final class CsvFile implements Closeable {
     }
 
     /**
-     * The name of the column in which the file ends without a line break or a closing quote, so that this cell may have been cut short.
-     * Empty if the file ends otherwise. Ask after {@link #next} has returned null, with the row before that.
+     * Detects a cut-off file: returns the last column's name if the file ends without a line break or a closing quote,
+     * and else an empty string. Call it after {@link #next} has returned null, with the last row.
      */
     public String unfinishedColumn(CsvRow last) {
         boolean isUnfinished = parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.last()) < 0;
@@ -143,7 +143,10 @@ public final class CsvFile implements Closeable {
         return null;
     }
 
-    /** Two unclosed quotes in two rows form one valid CSV field, which would swallow the second row. */
+    /**
+     * Whether the cell seems to contain a whole row. Stray quotes in two rows form one valid multi-line field, which
+     * would silently swallow the second row.
+     */
     private boolean holdsRow(String cell) {
         return (cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0)
                 && cell.lines().count() > 1

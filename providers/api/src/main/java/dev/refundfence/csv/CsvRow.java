@@ -41,7 +41,7 @@ public final class CsvRow {
         return fault;
     }
 
-    /** Whether its bytes are not in the file's encoding. */
+    /** Whether the row has bytes that are invalid in the file's encoding. */
     public boolean isUndecodable() {
         return cells.stream().anyMatch(TextFiles::isUndecodable);
     }

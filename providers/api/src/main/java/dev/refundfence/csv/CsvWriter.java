@@ -31,7 +31,7 @@ public final class CsvWriter {
         this(bytes, ',', header);
     }
 
-    /** The same with a {@code delimiter}, which is a comma or a semicolon. */
+    /** Like the other constructor, with a {@code delimiter} that is a comma or a semicolon. */
     public CsvWriter(OutputStream bytes, char delimiter, String... header) throws IOException {
         format = CSVFormat.RFC4180.builder().setDelimiter(delimiter).get();
         formula = Pattern.compile(FORMULA.replace("%s", delimiter == ',' ? ";" : ";,"));
@@ -40,7 +40,7 @@ public final class CsvWriter {
         row((Object[]) header);
     }
 
-    /** Null is an empty cell. An apostrophe is put before every text that could be taken for a formula. */
+    /** Writes a row. Null is an empty cell. An apostrophe is put before text that could be taken for a formula. */
     public void row(@Nullable Object... cells) {
         try {
             format.printRecord(
@@ -55,7 +55,7 @@ public final class CsvWriter {
         }
     }
 
-    /** Call it after the last row. */
+    /** Writes the buffered rows to the stream. Call it after the last row. */
     public void flush() throws IOException {
         text.flush();
     }

@@ -11,14 +11,13 @@ public final class LineFaults {
     private final List<String> first = new ArrayList<>();
     private long count;
 
-    /** Records an error. {@code fault} names the field and the fix. */
+    /** Records an error. Its text should name the field and the fix. */
     public void add(long line, String fault) {
         if (count++ < MOST_SHOWN) {
             first.add("line " + line + ": " + fault);
         }
     }
 
-    /** The total number of errors. */
     public long count() {
         return count;
     }

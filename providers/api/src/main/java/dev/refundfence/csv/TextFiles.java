@@ -50,7 +50,7 @@ public final class TextFiles {
         return new String(start, 0, Math.max(0, length));
     }
 
-    /** Whether it has the decoder's replacement character, or a NUL, as binary files and unmarked UTF-16 do. */
+    /** Whether the text has the decoder's replacement character or a NUL, as binary files and unmarked UTF-16 do. */
     public static boolean isUndecodable(String text) {
         return text.indexOf('\uFFFD') >= 0 || text.indexOf('\0') >= 0;
     }

@@ -9,26 +9,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What else happens on a merchant's account. Immutable.
+ * Facts about a merchant's account that matter at a provider without idempotency keys. Immutable.
  *
- * @param onlyRefunder the merchant's declaration that nobody else refunds on this account, so that a rise of a payment's total is ours
- * @param onlyRefunderSince when that was last declared. A refund from outside that is recorded later ends the declaration
- * @param noSends the provider's daily batch, during which no send begins; null if it has none
+ * @param onlyRefunder the merchant's declaration that nobody else refunds on this account, so that any rise of a
+ *     payment's refunded total is caused by our refund
+ * @param onlyRefunderSince when that was last declared. A refund from outside that is recorded later ends the
+ *     declaration
+ * @param noSends the time of the provider's daily batch, in which no send begins; null if it has no batch
  */
 public record AccountTerms(
         boolean onlyRefunder,
         Instant onlyRefunderSince,
         @Nullable Window noSends) {
 
-    /** Others may refund too, and there is no batch. */
+    /** The default: others may refund too, and there is no daily batch. */
     public static final AccountTerms USUAL = new AccountTerms(false, null);
 
-    /** With a declaration, if any, that was never renewed. */
+    /** For an account whose {@code onlyRefunder} declaration, if it has one, was never renewed. */
     public AccountTerms(boolean onlyRefunder, @Nullable Window noSends) {
         this(onlyRefunder, Instant.EPOCH, noSends);
     }
 
-    /** A time of each day. */
+    /** A period that recurs every day, in local times of {@code zone}. */
     public record Window(LocalTime from, LocalTime until, ZoneId zone) {
 
         /** Throws {@link IllegalArgumentException} unless it ends on the day on which it begins. */
@@ -44,7 +46,10 @@ public record AccountTerms(
         }
     }
 
-    /** The time until the batch is over, if a call that begins now and {@code takes} this long would touch it; else zero. */
+    /**
+     * The time until the daily batch is over, if a call that begins now and {@code takes} this long would overlap the
+     * batch; otherwise zero.
+     */
     public Duration waitForBatch(Instant now, Duration takes) {
         if (noSends != null) {
             LocalDate today = LocalDate.ofInstant(now, noSends.zone());

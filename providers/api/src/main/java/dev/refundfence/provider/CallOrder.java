@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refund that a call is for. Its values come from the database row, never from the workflow.
+ * The refund that a send or a look-up is about. The values come from its database row. Immutable.
  *
  * @param key the refund, for logs and for the provider's metadata
  * @param provider the provider's name
@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param providerPaymentId the payment at the provider
  * @param amount what to refund
  * @param providerRefundId the provider's id; null while none is known
- * @param sentRequest the request as first rendered, which a resend repeats exactly; null until it is rendered
- * @param acceptedAt when it was accepted, by the database's clock; null if that is not known
- * @param shopFields what the caller said besides the amount; {@link RefundLabels} selects what the provider is told
+ * @param sentRequest the request as {@link ProviderGateway#render} first wrote it, which a resend repeats exactly; null
+ *     until it is rendered
+ * @param acceptedAt when we accepted the refund request, by the database's clock; null if unknown
+ * @param shopFields the caller's other fields; {@link RefundLabels} selects those that the provider gets
  */
 public record CallOrder(
         RefundKey key,
@@ -31,7 +32,7 @@ public record CallOrder(
         @Nullable Instant acceptedAt,
         ShopFields shopFields) {
 
-    /** Without any of the caller's fields. */
+    /** A call with empty caller fields. */
     public CallOrder(
             RefundKey key,
             String provider,
@@ -60,17 +61,16 @@ public record CallOrder(
     }
 
     /**
-     * Fields of the caller's request, which never change.
+     * Fields of the caller's refund request, which never change.
      *
      * @param paymentId the caller's own id of the payment
-     * @param reason empty if there is none, and for an operator's refund, whose reason is written for its approver
+     * @param reason the reason for the refund. Empty if there is none, and for a refund that an operator has requested,
+     *     whose reason is meant for the approver only
      */
     public record ShopFields(String paymentId, String reason, Map<String, String> metadata) {
 
-        /** All empty. */
         public static final ShopFields NONE = new ShopFields("", "", Map.of());
 
-        /** Takes a copy. */
         public ShopFields {
             metadata = Map.copyOf(metadata);
         }

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * One report of a chargeback by a provider.
  *
  * @param id the provider's id of the dispute, at most 255 characters
- * @param providerPaymentIds every id under which its payment may be registered, each at most 255 characters; empty if
- *     the report names none, and the payment is then the one that other reports of this dispute name
+ * @param providerPaymentIds every id under which the disputed payment may be registered, each at most 255 characters.
+ *     If it is empty, the payment is taken from other reports of the same dispute
  * @param amount what is disputed, above zero; null if unknown, which counts as the whole payment
- * @param reportedAt an event's time by the provider's clock; null if unknown, and in the answer to a read
+ * @param reportedAt the time of the webhook's event, by the provider's clock; null if unknown, and for a dispute that
+ *     was found by reading the payment
  */
 public record Dispute(
         String id,
@@ -22,7 +23,6 @@ public record Dispute(
         @Nullable Money amount,
         @Nullable Instant reportedAt) {
 
-    /** Takes a copy. */
     public Dispute {
         providerPaymentIds = List.copyOf(providerPaymentIds);
     }
@@ -36,7 +36,9 @@ public record Dispute(
         /** The customer keeps the money. */
         LOST;
 
-        /** What that means for money that the bank has taken. */
+        /**
+         * This status as that of money going to the customer: a dispute that the merchant has won is a failed payout.
+         */
         public ReportedRefund.Status ofMoney() {
             return switch (this) {
                 case OPEN -> ReportedRefund.Status.PENDING;

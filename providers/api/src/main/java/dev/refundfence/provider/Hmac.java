@@ -8,7 +8,7 @@ import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Makes and checks signatures. */
+/** Computes and checks HMAC-SHA256 signatures. Thread-safe. */
 public final class Hmac {
 
     private static final String ALGORITHM = "HmacSHA256";

@@ -15,7 +15,6 @@ public sealed interface HttpResult {
      */
     record Replied(int status, Map<String, String> headers, String body) implements HttpResult {
 
-        /** Takes a copy. */
         public Replied {
             headers = Map.copyOf(headers);
         }
@@ -27,9 +26,9 @@ public sealed interface HttpResult {
         }
     }
 
-    /** No byte of the request was sent, and none will be. {@code why}: a short code. */
+    /** No byte of the request was sent, and none will be. {@code why} is a code such as {@code connect_refused}. */
     record NeverSent(String why) implements HttpResult {}
 
-    /** The request may have arrived, but no complete reply came. {@code why}: a short code. */
+    /** The request may have arrived, but no complete reply came. {@code why} is a code such as {@code read_timeout}. */
     record NoReply(String why) implements HttpResult {}
 }

@@ -37,7 +37,6 @@ public final class Json {
         this.node = node.isObject() ? node : MissingNode.getInstance();
     }
 
-    /** Parses a body. */
     public static Json of(String text) {
         try {
             return new Json(MAPPER.readTree(text));
@@ -46,17 +45,17 @@ public final class Json {
         }
     }
 
-    /** The text in quotes, for a request's body. */
+    /** The text as a JSON string: escaped, and in quotes. */
     public static String quoted(String text) {
         return MAPPER.getNodeFactory().textNode(text).toString();
     }
 
-    /** A further field of a request's object, with its leading comma; empty if the text is. */
+    /** The text {@code ,"name":"text"}, to append to the fields of a request; empty if {@code text} is empty. */
     public static String optionalField(String name, String text) {
         return text.isEmpty() ? "" : "," + quoted(name) + ":" + quoted(text);
     }
 
-    /** The object at that path. */
+    /** The object at that path; one without fields if there is none. */
     public Json object(String... path) {
         return new Json(at(path));
     }
@@ -86,7 +85,7 @@ public final class Json {
         return at(path).isTextual() ? at(path).textValue() : "";
     }
 
-    /** A string, number or truth value as text; empty for anything else. */
+    /** The string, number or boolean at that path as text; empty for anything else. */
     public String scalar(String... path) {
         return has(path) && at(path).isValueNode() ? at(path).asText() : "";
     }
@@ -119,7 +118,7 @@ public final class Json {
         return decimalOf(string(valueField), string(currencyField));
     }
 
-    /** As {@link #decimal}, for the texts of the two fields. */
+    /** Like {@link #decimal}, for a value such as {@code "10.00"} and its currency code. */
     public static @Nullable Money decimalOf(String value, String currency) {
         if (!Money.isCurrency(currency) || !DECIMAL.matcher(value).matches()) {
             return null;
@@ -130,7 +129,10 @@ public final class Json {
                 : new Money(minor.longValue(), currency);
     }
 
-    /** Only these fields, as JSON, to be stored as evidence. Each is a path with dots, and is left out unless its value is a scalar. */
+    /**
+     * A flat JSON object of only these fields, to be stored as evidence. A field is a path with dots, such as
+     * {@code amount.value}, and is left out unless its value is a scalar.
+     */
     public String keeping(String... fields) {
         ObjectNode kept = MAPPER.createObjectNode();
         for (String field : fields) {

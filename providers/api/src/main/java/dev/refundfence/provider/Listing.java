@@ -34,7 +34,8 @@ public final class Listing {
 
     private static final ProviderOutcome UNREADABLE = new Unknown("unreadable_answer");
 
-    // Between the provider's clock and the database's. A refund created this long before our acceptance is not ours.
+    // The assumed limit of the difference between the provider's clock and the database's. A refund that the provider
+    // created more than this before we accepted our refund request cannot be ours.
     private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
     private Listing() {}
@@ -46,9 +47,9 @@ public final class Listing {
      * @param reference the merchant reference, which is our key if the refund is ours; null if it has none
      * @param amount the requested amount
      * @param madeAt when it was created, by the provider's clock; null if unknown, or if our refunds may lack our key
-     * @param outcome what it means if it is ours
-     * @param evidence what to store if it is ours; null to store the page's reply
-     * @param report what to store if it is not ours; null to ignore it
+     * @param outcome the look-up's outcome if this is our refund
+     * @param evidence what to store if this is our refund; null to store the page's reply
+     * @param report what to store if this is another refund; null to ignore it
      */
     public record ListedRefund(
             String id,
@@ -62,7 +63,7 @@ public final class Listing {
     /**
      * One page of the list.
      *
-     * @param reply what to store if our refund is not on it
+     * @param reply the evidence to store if our refund is not on this page
      * @param refunds null if the page or any item is unreadable, because that item may be ours
      * @param last whether this is certainly the last page
      * @param cursor where the next page begins; empty if unknown
@@ -135,9 +136,12 @@ public final class Listing {
         return new ProviderResult(TOO_LONG, reply);
     }
 
-    /** Lists a payment's refunds until one has this id, or all of them if it is null. After a whole list the outcome is {@code NotFound}. */
+    /**
+     * Lists a payment's refunds until one has this id, or to the end if {@code id} is null. The refunds are the
+     * result's {@code reports}. The outcome is {@code NotFound} if the end of the list was reached.
+     */
     public static ProviderResult upTo(ProviderGateway gateway, PaymentQuery payment, @Nullable String id) {
-        // An order whose key no refund has.
+        // A look-up for a random key, which no refund has, reports every listed refund as somebody else's.
         var none = new RefundKey(
                 new Scope("none"), new OperationKey(UUID.randomUUID().toString()));
         ProviderResult listed = gateway.lookUp(
@@ -167,7 +171,7 @@ public final class Listing {
         };
     }
 
-    /** The outcome of a complete list. */
+    /** The outcome of a complete list: that of our refund, or ambiguous if one could be ours, or else not found. */
     static ProviderOutcome whole(CallOrder order, List<ListedRefund> refunds) {
         return ours(order, refunds).orElseGet(() -> {
             List<ListedRefund> candidates =

@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param provider the provider's configured name
  * @param account the merchant account that took the payment
- * @param amount of the refund or transfer that is about to be paid; zero, in the payment's currency, if none is
- * @param key of the refund that is about to be sent; null if none is
- * @param knownRefundedMinor what the provider had proven as refunded before the read; if that and its total are zero, its refunds need not be listed.
- *     With null they are always listed
+ * @param amount the amount of the refund or bank transfer that is about to be paid; zero, in the payment's currency, if
+ *     there is none
+ * @param key the provider key of the refund that is about to be sent; null if there is none, as before a bank transfer
+ * @param knownRefundedMinor the minor units that our records have as proven refunds. If this and the provider's total
+ *     are both zero, the adapter need not list the refunds. With null it must list them
  * @param registered the payment's amount as its caller has registered it; null if unknown
  */
 public record PaymentQuery(

@@ -8,22 +8,24 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider says about a payment just before a refund of it is sent, or paid another way. Stripe, for example, takes "refund 9000" without a currency, so
- * only reading the payment shows that a caller has registered euros as dollars. {@code SendRules} judges the answer.
+ * What a provider says about a payment just before we refund it, at the provider or by bank transfer. Stripe, for
+ * example, takes "refund 9000" without a currency, so only reading the payment shows that a caller has registered euros
+ * as dollars. {@code SendRules} judges the answer.
  */
 public sealed interface PaymentRead {
 
-    /** Nobody has asked the provider. */
+    /** The payment has not been read. */
     PaymentRead NONE = new NoAnswer(new NotSent(StopReason.PAYMENT_UNREAD));
 
     /**
      * The provider has described the payment.
      *
      * @param captured zero if nothing is captured yet
-     * @param unsupported for people: why our request may not refund this payment properly; null if it would. Operators can overrule it
-     *     unless the payment has a {@code split}
-     * @param disputeOpen whether it has a dispute that is not decided
-     * @param hint its refunded total, which must be followed up if the list shows less; else null
+     * @param unsupported a sentence for operators that says why our request might not refund this payment properly;
+     *     null if it would. Operators can overrule it unless the payment has a {@code split}
+     * @param disputeOpen whether the payment has a dispute that is not decided
+     * @param hint the payment's refunded total if its list of refunds shows less, so that the gap is followed up; else
+     *     null
      * @param total null unless the contract {@link ProviderContract#goesByDifference}
      * @param split how a marketplace has shared the payment with a seller
      */
@@ -59,15 +61,15 @@ public sealed interface PaymentRead {
         }
 
         /**
-         * For a provider without keys. The application compares the total with its books.
+         * For a provider without idempotency keys. The application compares the total with its own records.
          *
-         * @param amount the payment's, even if it is not captured yet
+         * @param amount the payment's amount, even if it is not captured yet
          */
         public Shown(Money amount, RefundedTotal total) {
             this(amount, null, false, Refunds.UNEXPLAINED, null, total);
         }
 
-        /** Without a total that is left to explain. */
+        /** For a provider that lists refunds with their keys, when there is no hint. */
         public Shown(Money captured, @Nullable String unsupported, boolean disputeOpen, Refunds refunds) {
             this(captured, unsupported, disputeOpen, refunds, null);
         }
@@ -76,17 +78,18 @@ public sealed interface PaymentRead {
     /**
      * The provider has not described the payment, so nothing is sent.
      *
-     * @param hint what a read that broke off had seen, which must be followed up even if no send is tried again; null if nothing
+     * @param hint what the read had seen before it broke off, such as a refunded total; null if nothing. It is followed
+     *     up even if the send is never tried again
      */
     record NoAnswer(NotSent notSent, @Nullable PaymentHint hint) implements PaymentRead {
 
-        /** For a read that has seen nothing. */
+        /** For a read that broke off before it had seen anything. */
         public NoAnswer(NotSent notSent) {
             this(notSent, null);
         }
     }
 
-    /** What a refund could take back besides the customer's money. */
+    /** How a marketplace has shared the payment with a seller, and so what a refund could take back. */
     enum Split {
         NONE,
         /** The payment was transferred to a seller. */
@@ -95,20 +98,20 @@ public sealed interface PaymentRead {
         TRANSFER_AND_FEE
     }
 
-    /** What is known about the total that the provider has refunded of the payment. */
+    /** Whether the refunds that we can name account for the total that the provider has refunded of the payment. */
     enum Refunds {
-        /** Our books or the provider's list account for all of it. */
+        /** Our records or the provider's list account for the whole total. */
         EXPLAINED,
-        /** The list accounts for less, is too long to read, or has an entry of unclear kind that may have paid this debt. */
+        /** The list accounts for less, is too long to read, or has an unclear entry that may have paid the customer. */
         UNEXPLAINED,
         /** The list has a refund with the key that is about to be sent. */
         INCLUDE_THIS_ONE;
 
         /**
-         * Judges a payment's whole list of refunds, which was fetched after its total.
+         * Compares a payment's complete list of refunds with its refunded total. Fetch the total before the list.
          *
-         * @param listed each with its {@link ProviderEvent#refund} and an amount
-         * @param totalMinor the least that the provider has refunded, by what it says of the payment
+         * @param listed the listed refunds, each with its {@link ProviderEvent#refund} and an amount
+         * @param totalMinor the minor units that the provider has refunded at least, according to the payment itself
          */
         public static Refunds of(PaymentQuery query, List<ProviderEvent> listed, long totalMinor) {
             ProviderKey key = query.key();
@@ -123,7 +126,7 @@ public sealed interface PaymentRead {
                 all += minor;
                 unfailed += refund.status() == ReportedRefund.Status.FAILED ? 0 : minor;
             }
-            // A list that lacks a refund of our records lags, and may lack others too.
+            // A list that adds up to less than our own records is out of date, and may lack other refunds too.
             return unfailed < totalMinor || all < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L)
                     ? UNEXPLAINED
                     : EXPLAINED;

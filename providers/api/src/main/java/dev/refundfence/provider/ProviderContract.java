@@ -22,13 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param lookup how a refund can be looked up
  * @param timeLimits how often and how long a pending or unknown refund is looked up
  * @param wire HTTP time-outs and the rate limit
- * @param terms webhooks and amounts
- * @param account what else happens on the merchant's account
+ * @param terms what the provider's webhooks prove, and which amounts it takes
+ * @param account the daily batch, and who else refunds on the merchant's account
  */
 public record ProviderContract(
         KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms, AccountTerms account) {
 
-    /** Refuses terms that do not fit a look-up by {@link Way#DIFFERENCE}. */
+    /**
+     * A look-up by {@link Way#DIFFERENCE} must be the only way, needs the payment to be read, and forbids a resend.
+     * Only such a contract may declare {@code onlyRefunder}.
+     */
     public ProviderContract {
         boolean byDifference = lookup.ways().contains(Way.DIFFERENCE);
         if (byDifference
@@ -94,17 +97,17 @@ public record ProviderContract(
         return new ProviderContract(key, lookup, timeLimits, wire, terms, promised);
     }
 
-    /** What the provider does when it receives the same key and parameters again. */
+    /** What the provider does when it receives the same idempotency key and parameters again. */
     public enum Resend {
-        /** It replays its stored reply, refusals included. */
+        /** The provider replays its stored reply, refusals included. */
         REPLAYS_EVERY_ANSWER,
-        /** It replays the reply to an accepted request, and evaluates a refused request again. */
+        /** The provider replays the reply to an accepted request, and evaluates a refused request again. */
         REPLAYS_ACCEPTED,
-        /** It executes a failed refund again. */
+        /** The provider executes a failed refund again. */
         EXECUTES_FAILED_AGAIN,
-        /** It takes our key but guarantees nothing: a resend may be a second refund. */
+        /** The provider takes our key but guarantees nothing: a resend may be a second refund. */
         NO_PROMISE,
-        /** It takes no key: every request is another refund. */
+        /** The provider takes no key: every request is another refund. */
         NO_KEY;
 
         /** Whether a resend within the key's life cannot become a second refund. */
@@ -129,7 +132,7 @@ public record ProviderContract(
         }
     }
 
-    /** The characters allowed in a key. */
+    /** The characters allowed in an idempotency key. */
     public enum Alphabet {
         /** Lower-case letters and digits. */
         LETTERS_AND_DIGITS(ProviderKey.MIN_LENGTH),
@@ -180,8 +183,8 @@ public record ProviderContract(
         /** By listing the payment's refunds, and finding our key or the known refund id among them. */
         LIST_BY_PAYMENT,
         /**
-         * By how much the payment's {@link RefundedTotal} has risen since the send. The adapter only reads the payment. Such a payment has
-         * one refund in flight at a time (docs/explanation/providers-without-keys.md).
+         * By how much the payment's {@link RefundedTotal} has risen since the send. The adapter only reads the payment,
+         * and we send one refund of a payment at a time (docs/explanation/providers-without-keys.md).
          */
         DIFFERENCE
     }
@@ -191,8 +194,8 @@ public record ProviderContract(
      *
      * @param ways the most trusted first; empty if the provider has no look-up
      * @param visibilityDelay how long until a refund shows in look-ups
-     * @param notFoundTimes how many not-founds confirm that a refund is absent, at least 1
-     * @param notFoundSpan the minimum time between the first and the last of them
+     * @param notFoundTimes how many look-ups must find nothing to confirm that a refund is absent, at least 1
+     * @param notFoundSpan the minimum time between the first and the last of those look-ups
      * @param maxRequests how many HTTP requests one look-up may make, at least 1
      */
     public record LookupPromise(
@@ -228,7 +231,7 @@ public record ProviderContract(
             return ways.contains(Way.PROVIDER_ID) || ways.contains(Way.LIST_BY_PAYMENT);
         }
 
-        /** Whether a refund can be found without the provider's id, as after a lost reply. Otherwise a not-found means nothing. */
+        /** Whether a refund can be found without the provider's refund id, which we lack after a lost reply. */
         public boolean findsWithoutId() {
             return way(false).isPresent();
         }
@@ -252,7 +255,7 @@ public record ProviderContract(
             Duration pendingFor,
             Duration unknownFor) {
 
-        /** The usual {@code pollingWithWebhooks} of a provider that repeats a webhook until it is acknowledged: after an hour, then daily. */
+        /** The usual {@code pollingWithWebhooks} if the provider repeats a webhook until we acknowledge it. */
         public static final List<Duration> DAILY = List.of(Duration.ofHours(1), Duration.ofDays(1));
 
         /** For a provider without webhooks. */
@@ -277,14 +280,15 @@ public record ProviderContract(
             return new TimeLimits(maxInFlight, polling, delays, pendingFor, unknownFor);
         }
 
-        /** The wait after {@code lookUps} look-ups of something that no webhook reports, such as a capture. */
+        /** The polling delay after that many look-ups of something that no webhook reports, such as a capture. */
         public Duration pollAfter(int lookUps) {
             return polling.get(Math.min(lookUps, polling.size() - 1));
         }
 
         /**
-         * The wait before the next look-up of a pending refund that was sent {@code age} ago. With delays of an hour and then a day, it is an
-         * hour throughout the first hour, however many look-ups webhooks have caused.
+         * The wait before the next look-up of a pending refund that was sent {@code age} ago. It depends on the age and
+         * not on the number of look-ups, because webhooks cause extra ones. With delays of 1h and 1d, the wait is an
+         * hour during the first hour, and a day after that.
          */
         public Duration pollPendingAfter(Duration age) {
             List<Duration> delays = pollingWithWebhooks.isEmpty() ? polling : pollingWithWebhooks;
@@ -317,12 +321,14 @@ public record ProviderContract(
     }
 
     /**
-     * The provider's terms for webhooks and amounts.
+     * What the provider's webhooks prove, which amounts it takes, and whether a payment must be read.
      *
-     * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must confirm
+     * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must
+     *     confirm
      * @param partial whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
-     * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before a send, because a send names no currency
+     * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before each send, for example
+     *     because the provider's refund request names no currency
      */
     public record Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents, boolean readsPayment) {
 
@@ -337,7 +343,7 @@ public record ProviderContract(
             exponents.forEach(ContractValidation::exponent);
         }
 
-        /** Why the provider cannot take this amount, and what it takes; null if it can. An amount is never rounded. */
+        /** The error message for an amount with more decimals than the provider takes; null if it takes the amount. */
         public @Nullable String fault(Money amount) {
             int iso = Money.decimals(amount.currency());
             int taken = exponents.getOrDefault(amount.currency(), iso);
@@ -352,11 +358,11 @@ public record ProviderContract(
         }
     }
 
-    /** The longest delay between begin-call and the request's first byte. After a longer one nothing is sent. */
+    /** The longest delay between recording a call in the database and its first byte. After that nothing is sent. */
     public static final Duration SLACK = Duration.ofSeconds(2);
 
     /**
-     * The longest that one call can take. The remaining lease must cover it.
+     * The longest time that a call of that many HTTP requests can take. The claim's remaining lease must cover it.
      *
      * @param requests 1 for a send, {@code lookup.maxRequests} for a look-up
      */
@@ -369,12 +375,12 @@ public record ProviderContract(
         return exchangeTimeout(Math.max(showsOutflows() ? 2 : 1, lookup.maxRequests()));
     }
 
-    /** How many requests a send usually takes. */
+    /** How many HTTP requests a send usually takes, including the read of the payment. */
     public int requestsPerSend() {
         return terms.readsPayment() ? 2 : 1;
     }
 
-    /** Whether the provider can be asked what has left a payment: by a read of it, or at least by the list of its refunds. */
+    /** Whether the provider shows what money has left a payment: by a read of the payment, or by a list of refunds. */
     public boolean showsOutflows() {
         return terms.readsPayment() || lookup.ways().contains(Way.LIST_BY_PAYMENT);
     }
@@ -394,7 +400,7 @@ public record ProviderContract(
         return timeLimits.maxInFlight().plus(lookup.visibilityDelay());
     }
 
-    /** How long before the key expires a resend must begin, so that it arrives in time. */
+    /** How long before the idempotency key expires a resend must begin, so that it arrives in time. */
     public Duration margin() {
         return SLACK.plus(exchangeTimeout(1)).plus(timeLimits.maxInFlight());
     }

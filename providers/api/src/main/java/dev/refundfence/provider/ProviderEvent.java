@@ -5,14 +5,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider reports about a refund, unasked or by the way: an authenticated webhook, a settlement line or a listed refund.
+ * A provider's report about a refund, other than the reply about our own: an authenticated webhook, a line of a
+ * settlement file, or an entry in a list of refunds.
  *
  * @param id the provider's event id, the same in every redelivery
  * @param about the refund that it refers to
- * @param meaning a pure function from our order to the outcome that the event reports
+ * @param meaning a pure function that takes our matching refund and returns the outcome that the event reports for it
  * @param reply the parts that are stored as evidence
- * @param refund what it reports, for the case that no refund of ours matches; null if it describes no refund. The reply's hint then takes
- *     that place, and counts only if the event names no refund that we know
+ * @param refund the refund as the provider describes it, which is recorded if it is none of ours. Null if the event
+ *     describes none; the reply's hint is then recorded instead, unless the event names a refund that we know
  */
 public record ProviderEvent(
         String id,
@@ -42,7 +43,7 @@ public record ProviderEvent(
     }
 
     /**
-     * An authentic webhook that we do not understand. It says nothing, and is listed among the orphans.
+     * An authentic webhook that we do not understand. It decides nothing, and is listed for operators as an orphan.
      *
      * @param payload the whole event, because the provider will not repeat it and we cannot tell which parts matter
      */

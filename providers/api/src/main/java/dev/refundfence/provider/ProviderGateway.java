@@ -9,11 +9,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The adapter for one account at a provider, as {@link ProviderType#open} makes it. It must render and send; the rest is needed only where
- * the contract promises it.
+ * The adapter for one account at a provider, as {@link ProviderType#open} makes it. It must implement
+ * {@link #render(CallOrder)} and {@link #send(CallOrder)}; the other calls are needed only if the contract promises
+ * them.
  *
- * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or follow
- * redirects (see {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad reply: they return an outcome.
+ * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or
+ * follow redirects (see {@link SingleAttemptHttpClient}), and never throw for a network failure or a bad reply: they
+ * return an outcome.
  */
 public interface ProviderGateway {
 
@@ -38,14 +40,16 @@ public interface ProviderGateway {
     }
 
     /**
-     * Finds a payment by its id alone, in any form in which shops keep it. Called only if the contract {@code readsPayment}: for a
-     * registration without an amount or with {@linkplain #isOtherFormOfId another form of the id}, and before a refund is refused as too
-     * large.
+     * Finds a payment by its id alone, in any form in which callers keep it. Called only if the contract
+     * {@code readsPayment}: for a registration without an amount or with {@linkplain #isOtherFormOfId another form of
+     * the id}, and before a refund is refused as too large.
      *
      * @param id untrusted text
      * @return null, without a request, if the provider finds no payment by its id alone
-     * @throws IllegalArgumentException if the id is malformed, or stands for several payments; the message names the field and the fix
-     * @throws UnreadPaymentException if the provider does not show the payment; with {@link StopReason#PAYMENT_NOT_FOUND} if it has none
+     * @throws IllegalArgumentException if the id is malformed, or stands for several payments; the message names the
+     *     field and the fix
+     * @throws UnreadPaymentException if the provider does not show the payment; with
+     *     {@link StopReason#PAYMENT_NOT_FOUND} if it has none
      */
     default @Nullable FoundPayment findPayment(String id) throws UnreadPaymentException {
         return null;
@@ -61,38 +65,45 @@ public interface ProviderGateway {
     record FoundPayment(String providerPaymentId, Money captured) {}
 
     /**
-     * What the merchant has available for refunds in that currency, which may be negative. Only a batch's preview shows it, and nothing
-     * is decided by it. Null if the provider does not show it, for whatever reason, such as a missing permission.
+     * The merchant's balance in that currency, which may be negative. It is only displayed, in the preview of a batch.
+     * Null if the provider does not show it for any reason, such as a missing permission.
      */
     default @Nullable Money balance(String currency) {
         return null;
     }
 
-    /** Whether its payments can be in that currency. No other is registered. */
+    /** Whether the provider's payments can be in that ISO 4217 currency. Registrations in any other are refused. */
     default boolean takes(String currency) {
         return true;
     }
 
-    /** Renders the request without secrets, to be stored before the first send. The same order and settings must give the same text. */
+    /**
+     * Writes the refund's request, without secrets. The application stores the text before the first send. The same
+     * refund and settings must give the same text.
+     */
     String render(CallOrder order);
 
-    /** What the application calls. Override it if the request depends on what {@link #readPayment} has just shown. */
+    /** The overload that the application calls. Override it if the request depends on the read of the payment. */
     default String render(CallOrder order, PaymentRead read) {
         return render(order);
     }
 
     /**
-     * Whether a stored request matches this order. Checked before sending it, because the database user can modify that text.
-     * Override this if {@link #render} may change between releases, or depends on settings or on the read.
+     * Whether {@code stored} is a request for this refund. Checked before each send, because somebody with access to
+     * the database could have changed the text. Override this if {@link #render} may change between releases, or
+     * depends on settings or on the read of the payment.
      */
     default boolean isRequestFor(CallOrder order, String stored) {
         return render(order).equals(stored);
     }
 
-    /** Sends {@code order.sentRequest()}, which must not be null, under the order's provider key. */
+    /** Sends the stored {@link CallOrder#sentRequest}, which must not be null, under the refund's provider key. */
     ProviderResult send(CallOrder order);
 
-    /** What the application calls. Override it if a request has a time, or if a refusal uses its key up. */
+    /**
+     * The overload that the application calls. Override it if a request carries a timestamp, or if the provider does
+     * not take an idempotency key again after a refusal.
+     */
     default ProviderResult send(CallOrder order, Sending sending) {
         return send(order);
     }
@@ -108,9 +119,12 @@ public interface ProviderGateway {
     }
 
     /**
-     * Looks up any refund of the account by the provider's id. If it is found, it is the one element of the
-     * result's {@code reports}. Otherwise the outcome is {@code NotFound} only if the provider itself says so. For an
-     * entry of that id that is no refund it is {@code Failed} if that is certain, and {@code Declined}, with the entry in {@code reports}, if it is only likely.
+     * Looks up any refund of the account, ours or not, by the provider's id. A found refund is the one element of the
+     * result's {@code reports}. The outcome is {@code NotFound} only if the provider itself says so.
+     *
+     * <p>The id may name an entry that moved no money, such as the released rest of a partial capture at Stripe. The
+     * outcome is {@code Failed} if that is certain, and {@code Declined}, with the entry in {@code reports}, if it is
+     * only likely.
      *
      * @param providerRefundId untrusted text
      */
@@ -118,14 +132,19 @@ public interface ProviderGateway {
         return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
     }
 
-    /** The same, for a provider that answers better if it is told the payment. The refund may turn out to be another payment's. */
+    /**
+     * Like {@link #find(String)}, for a provider that finds a refund more reliably under its payment. The refund may
+     * turn out to belong to another payment.
+     */
     default ProviderResult find(String providerRefundId, String presumedPaymentId) {
         return find(providerRefundId);
     }
 
     /**
-     * Reads a payment. Called before each send if the contract {@code readsPayment}. If it only {@link ProviderContract#showsOutflows},
-     * it is called after a hint, before a transfer, and before a send whose debt may have been paid by hand. The default only lists the refunds, and doubts no registered amount.
+     * Reads a payment with its refunds and disputes. Called before each send if the contract {@code readsPayment}. If
+     * it only {@link ProviderContract#showsOutflows}, this is called after a {@link PaymentHint}, before a bank
+     * transfer, and before a send that has waited so long that the customer may have been paid by hand. The default
+     * only lists the refunds, and reports the largest possible captured amount, so that any registered amount passes.
      *
      * @throws IllegalArgumentException for a malformed payment id
      */
@@ -135,7 +154,7 @@ public interface ProviderGateway {
         PaymentRead read = switch (listed.outcome()) {
             case ProviderOutcome.NotFound whole ->
                 new PaymentRead.Shown(any, null, false, PaymentRead.Refunds.EXPLAINED);
-            // Asking again would not help, and operators can overrule this.
+            // The list would be too long on every retry, so report it as unexplained, which operators can overrule.
             case ProviderOutcome.Unknown unknown
             when unknown.equals(Listing.TOO_LONG) ->
                 new PaymentRead.Shown(any, null, false, PaymentRead.Refunds.UNEXPLAINED);
@@ -146,17 +165,19 @@ public interface ProviderGateway {
     }
 
     /**
-     * What the application calls. Override it if the provider cannot list the refunds of every payment, but shows each one by its id.
+     * The overload that the application calls. Override it if the provider cannot list the refunds of every payment,
+     * but shows each refund by its id.
      *
-     * @param knownRefundIds the provider's ids of the payment's refunds in our records; untrusted text. It asks the database
+     * @param knownRefundIds queries the database for the provider's ids of the payment's refunds; untrusted text
      */
     default PaymentResult readPayment(PaymentQuery query, Supplier<List<String>> knownRefundIds) {
         return readPayment(query);
     }
 
     /**
-     * Asks the provider whether the account is set up as its page requires, for {@code ./refunds provider check}. Returns a sentence with
-     * the fix for each fault, without secrets; empty if there is none, or if the provider cannot be asked.
+     * Asks the provider whether the account is set up as our documentation requires, for {@code ./refunds provider
+     * check}. Returns a sentence with the fix for each problem, without secrets; empty if there is none, or if the
+     * provider cannot be asked.
      */
     default List<String> unmetPrerequisites() {
         return List.of();
@@ -166,17 +187,16 @@ public interface ProviderGateway {
      * The result of reading a payment. The lists hold what was seen, also if a later request got no answer.
      *
      * @param refunds the listed refunds, ours included
-     * @param disputes those that are open, lost or won; no inquiries
+     * @param disputes the open, lost and won disputes, but no inquiries, which take no money
      */
     record PaymentResult(PaymentRead read, List<ProviderEvent> refunds, List<Dispute> disputes) {
 
-        /** Takes copies. */
         public PaymentResult {
             refunds = List.copyOf(refunds);
             disputes = List.copyOf(disputes);
         }
 
-        /** Without refunds or disputes. */
+        /** A result without refunds or disputes. */
         public PaymentResult(PaymentRead read) {
             this(read, List.of(), List.of());
         }
@@ -196,12 +216,11 @@ public interface ProviderGateway {
             List<ProviderEvent> reports,
             @Nullable Duration lockOut) {
 
-        /** Takes a copy. */
         public ProviderResult {
             reports = List.copyOf(reports);
         }
 
-        /** With the lock-out that the outcome names, if any. */
+        /** A result that takes its lock-out, if any, from a {@code NotSent} outcome. */
         public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
             this(
                     outcome,
@@ -210,14 +229,14 @@ public interface ProviderGateway {
                     outcome instanceof ProviderOutcome.NotSent notSent ? notSent.lockOut() : null);
         }
 
-        /** Without other refunds. */
+        /** A result that reports no other refunds. */
         public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply) {
             this(outcome, reply, List.of());
         }
 
         /**
-         * A copy whose reply has this {@link Reply#reason}. A refusal of our credentials keeps none, because its message may quote
-         * them.
+         * A copy whose reply has this {@link Reply#reason}. The text is dropped if the provider has refused our
+         * credentials, because it may quote them.
          */
         public ProviderResult withReason(String text) {
             boolean isAboutCredentials = outcome instanceof ProviderOutcome.NotSent notSent
@@ -227,7 +246,10 @@ public interface ProviderGateway {
                     : new ProviderResult(outcome, reply.withReason(text), reports, lockOut);
         }
 
-        /** The result of one request: {@code reading} interprets a reply, and a missing reply means the same at every provider. */
+        /**
+         * The result of one HTTP request. {@code reading} interprets a reply. A request that never left is
+         * {@code NotSent}, and one without a reply is {@code Unknown}.
+         */
         public static ProviderResult of(HttpResult http, Function<HttpResult.Replied, ProviderResult> reading) {
             return switch (http) {
                 case HttpResult.NeverSent none -> new ProviderResult(new ProviderOutcome.NotSent(none.why()), null);

@@ -22,7 +22,7 @@ public sealed interface ProviderOutcome {
         };
     }
 
-    /** For people. It may quote the provider. */
+    /** A description for people. It may quote the provider. */
     default String text() {
         return switch (this) {
             case Succeeded s -> "succeeded as " + s.providerRefundId();
@@ -52,7 +52,7 @@ public sealed interface ProviderOutcome {
         };
     }
 
-    /** The refund is done, and the reply's amount, currency and payment match the order. */
+    /** The refund is done, and the reply's amount, currency and payment are those that we sent. */
     record Succeeded(String providerRefundId) implements ProviderOutcome {}
 
     /**
@@ -72,8 +72,9 @@ public sealed interface ProviderOutcome {
     /**
      * Our refund, identified by its id or our key, ended without moving money or was returned.
      *
-     * @param reviewReason as in {@link Declined}. Give one only if the provider will never pay this refund after all, because an
-     *     operator may then have the money sent under a new provider key
+     * @param reviewReason as in {@link Declined}; null if the refund fails for good. Give a reason only if the provider
+     *     will certainly never pay this refund, because an operator may then have it sent again under a new provider
+     *     key
      */
     record Failed(
             String providerRefundId, String code, @Nullable ReviewReason reviewReason) implements ProviderOutcome {
@@ -95,7 +96,7 @@ public sealed interface ProviderOutcome {
      */
     record Declined(String code, @Nullable ReviewReason reviewReason, boolean replayed) implements ProviderOutcome {
 
-        /** A final refusal. */
+        /** A final refusal, which needs no review. */
         public Declined(String code) {
             this(code, null, false);
         }
@@ -109,7 +110,7 @@ public sealed interface ProviderOutcome {
      */
     record NotSent(StopReason reason, String why, @Nullable Duration retryAfter) implements ProviderOutcome {
 
-        /** For a reason that needs no words. */
+        /** Uses the reason's code as the text {@code why}. */
         public NotSent(StopReason reason) {
             this(reason, reason.word(), null);
         }
@@ -130,13 +131,18 @@ public sealed interface ProviderOutcome {
         }
     }
 
-    /** A look-up found nothing. This is not proof: the refund may not be visible yet. {@code how}: the kind of look-up. */
+    /**
+     * A look-up found nothing. This is no proof, because the refund may not be visible yet. {@code how} names the kind
+     * of look-up, such as "by its id".
+     */
     record NotFound(String how) implements ProviderOutcome {}
 
-    /** A look-up found several refunds, or one that could be another operation's, or an id that another job owns. */
+    /**
+     * A look-up found several refunds, or one that could be somebody else's, or an id that another of our refunds has.
+     * {@code candidates} are the provider's refund ids.
+     */
     record Ambiguous(List<String> candidates) implements ProviderOutcome {
 
-        /** Takes a copy. */
         public Ambiguous {
             candidates = List.copyOf(candidates);
         }
@@ -148,7 +154,7 @@ public sealed interface ProviderOutcome {
     /** Anything else: a time-out, a lost connection, an unreadable body, an unknown status. The money may have moved. */
     record Unknown(String why) implements ProviderOutcome {
 
-        /** The outcome of a look-up that the contract has no way to make. */
+        /** The outcome of a look-up in a way that the adapter does not support. */
         public static final Unknown NO_WAY = new Unknown("nothing_to_look_up_by");
     }
 }

@@ -26,7 +26,7 @@ public record ProviderSettings(
         Map<String, String> values,
         Runnable onRequest) {
 
-    /** The account of a provider for which none is set. */
+    /** The value of {@code account} if that setting is missing. */
     public static final String NO_ACCOUNT = "default";
 
     /** Takes copies. Throws an {@link IllegalArgumentException} that begins with the key of an invalid address or account. */
@@ -45,7 +45,7 @@ public record ProviderSettings(
                         setting -> letters(setting.getKey()), Map.Entry::getValue, (first, later) -> first));
     }
 
-    /** Without a rate limit. */
+    /** Settings whose requests count towards no rate limit. */
     public ProviderSettings(
             URI baseUrl,
             String account,
@@ -55,29 +55,34 @@ public record ProviderSettings(
         this(baseUrl, account, contract, webhookSecrets, values, () -> {});
     }
 
-    /** A copy whose requests run {@code charge}, which must not block. */
+    /**
+     * A copy that runs {@code charge} before each HTTP request, to count it towards the rate limit. It must not block.
+     */
     public ProviderSettings chargedBy(Runnable charge) {
         return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, charge);
     }
 
-    /** The setting with a key such as {@code api-key}, however its source spells that; empty if it is not set. */
+    /** The value of a setting such as {@code api-key}, also if it is spelt {@code API_KEY}; empty if it is not set. */
     public String get(String key) {
         return values.getOrDefault(letters(key), "");
     }
 
-    /** Whether {@link #baseUrl} is on this machine, as a stand-in is. */
+    /** Whether {@link #baseUrl} is on this machine, as a fake provider is. */
     public boolean isLocal() {
         return baseUrl.getHost().matches("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
     }
 
-    /** Whether {@link #baseUrl} is the provider's test host. An address on this machine may be a proxy, so there the account decides. */
+    /**
+     * Whether {@link #baseUrl} is the provider's test host. An address on this machine may be a proxy to either mode,
+     * so it counts as test if the account ends with {@code /test}.
+     */
     public boolean isTestAt(String testHost) {
         return isLocal() ? account.endsWith("/test") : testHost.equalsIgnoreCase(baseUrl.getHost());
     }
 
     /**
-     * For a provider whose replies do not tell test from live: a fault unless the account is the setting {@code idKey} followed by
-     * {@code /test} or {@code /live}, as {@link #isTestAt} says.
+     * Validates the account of a provider whose replies do not tell test from live. It must be the value of the setting
+     * {@code idKey}, followed by {@code /test} or {@code /live} as {@link #isTestAt} says. Returns the error, if any.
      */
     public Optional<String> accountFault(String idKey, String testHost) {
         String mode = isTestAt(testHost) ? "test" : "live";
@@ -98,7 +103,7 @@ public record ProviderSettings(
                 contract.wire().connect(), contract.wire().read(), maxBodyBytes, onRequest);
     }
 
-    // An environment variable cannot tell a hyphen from a dot.
+    // Ignores case and separators, because an environment variable has an underscore for both a hyphen and a dot.
     private static String letters(String key) {
         return key.replaceAll("[-._]", "").toLowerCase(Locale.ROOT);
     }

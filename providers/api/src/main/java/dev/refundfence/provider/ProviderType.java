@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ProviderType {
 
-    /** The value of {@code refunds.providers.<name>.type} that selects it, in lower case. */
+    /** The value of {@code refunds.providers.<name>.type} that selects this type, in lower case. */
     String name();
 
-    /** What its documentation guarantees, before an operator's overrides. */
+    /** What the provider's documentation guarantees, before an operator's overrides. */
     ProviderContract contract();
 
-    /** The address of its API; null if {@code base-url} must be set. */
+    /** The default of the setting {@code base-url}; null if it must be set. */
     default @Nullable URI address() {
         return null;
     }
 
     /**
-     * Checks the settings that only this type knows. Each fault begins with its key and says the fix, such as
-     * {@code "api-key must be a secret key"}, and contains no value. Empty if there is none.
+     * Validates the settings that only this type knows, and returns the errors. Each begins with its key and says the
+     * fix, such as {@code "api-key must be a secret key"}. None may contain a value, which could be a secret.
      */
     List<String> faults(ProviderSettings settings);
 
@@ -32,11 +32,11 @@ public interface ProviderType {
         return false;
     }
 
-    /** Makes the adapter from settings without faults. It must not use the network yet. */
+    /** Makes the adapter from valid settings. It must not use the network yet. */
     ProviderGateway open(ProviderSettings settings);
 
     /**
-     * Makes the reader of its webhooks. Called only if {@link ProviderSettings#webhookSecrets} has any.
+     * Makes the reader of the provider's webhooks. Called only if {@link ProviderSettings#webhookSecrets} has any.
      *
      * @throws IllegalArgumentException with what the secrets must be, and without them
      */

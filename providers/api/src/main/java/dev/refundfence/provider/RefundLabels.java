@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The shop's order number and reason, as far as the settings {@code order-number-from} and {@code send-reason} let them reach the provider.
- * Each is one line of text, and empty if it is not to be sent. They may hold personal data. Immutable.
+ * The caller's order number and refund reason, as far as the settings {@code order-number-from} and {@code send-reason}
+ * let them reach the provider. Each is one line of text, and empty if it is not to be sent. They may hold personal
+ * data. Immutable.
  */
 public record RefundLabels(String orderNumber, String reason) {
 
@@ -22,7 +23,7 @@ public record RefundLabels(String orderNumber, String reason) {
         reason = oneLine(reason);
     }
 
-    /** The labels for a first send, under settings without {@link #faults}. */
+    /** The labels for the refund's first send. The settings must be valid. */
     public static RefundLabels of(CallOrder order, ProviderSettings settings) {
         ShopFields fields = order.shopFields();
         String source = settings.get(ORDER_NUMBER_FROM);
@@ -50,7 +51,7 @@ public record RefundLabels(String orderNumber, String reason) {
                 .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
     }
 
-    /** The faults of the two settings at a provider of that type, in the form of {@link ProviderType#faults}. */
+    /** Validates {@code order-number-from} and {@code send-reason}, in the form of {@link ProviderType#faults}. */
     public static List<String> faults(ProviderType type, ProviderSettings settings) {
         if (!type.takesLabels()) {
             return Stream.of(ORDER_NUMBER_FROM, SEND_REASON)

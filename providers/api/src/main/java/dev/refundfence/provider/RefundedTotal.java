@@ -5,9 +5,10 @@ import dev.refundfence.core.Money;
 import java.util.Map;
 
 /**
- * What a provider without keys shows of a payment's refunds. Amounts are ISO 4217 minor units of the payment's currency. Immutable.
+ * What a provider without idempotency keys shows of a payment's refunds. Amounts are ISO 4217 minor units of the
+ * payment's currency. Immutable.
  *
- * @param minor all that is refunded or on its way, whoever ordered it
+ * @param minor the sum of all refunds that are paid or on their way, whoever requested them
  * @param pending whether any refund of the payment is still on its way, counted in {@code minor} or not
  * @param listed the amount of each refund by its id; empty where refunds have no ids
  * @param evidence the reply's fields that all this rests on, without secrets and personal data; cut to 1,000 characters
@@ -26,13 +27,13 @@ public record RefundedTotal(Capture capture, long minor, boolean pending, Map<St
         }
     }
 
-    /** Whether the merchant has the payment's money. An adapter that meets a word that it does not know reports no total at all. */
+    /** Whether the payment is captured. An adapter that does not know the provider's status must report no total. */
     public enum Capture {
-        /** It is authorised, or on its way to the bank. */
+        /** The payment is authorised, or its capture is on its way to the bank. */
         AWAITED,
-        /** It is captured, even if all is refunded by now. */
+        /** The payment is captured, even if all of it is refunded by now. */
         DONE,
-        /** It is unpaid, voided or has failed. */
+        /** The payment is unpaid, voided or has failed, and will never be captured. */
         ENDED
     }
 }

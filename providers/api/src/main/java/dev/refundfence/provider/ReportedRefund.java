@@ -7,12 +7,13 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund as its provider describes it, without comparison with an order of ours.
+ * A refund as its provider describes it, which may or may not be one of ours. Immutable.
  *
  * @param providerRefundId the provider's id; at most 255 characters
  * @param providerPaymentIds none, one or two ids of its payment, each in the form in which a payment is registered
  * @param amount null if unknown; an amount outside 1 to {@link Money#MAX_MINOR} becomes null
- * @param madeBy a time, by the provider's clock, by which it had made the refund, rounded down to its precision; null if unknown
+ * @param madeBy the latest time at which the provider can have created the refund, by its clock and rounded down to
+ *     that clock's precision; null if unknown
  */
 public record ReportedRefund(
         String providerRefundId,
@@ -35,7 +36,7 @@ public record ReportedRefund(
         }
     }
 
-    /** Without a time. */
+    /** A refund whose time of creation is unknown. */
     public ReportedRefund(
             String providerRefundId, List<String> providerPaymentIds, @Nullable Money amount, Status status) {
         this(providerRefundId, providerPaymentIds, amount, status, null);
@@ -45,9 +46,9 @@ public record ReportedRefund(
     public enum Status {
         SUCCEEDED,
         PENDING,
-        /** It moved no money, or the money came back. */
+        /** The refund moved no money, or the money came back. */
         FAILED,
-        /** Not told, or told in a word that we do not know. */
+        /** The provider has given no status, or one that we do not know. */
         UNKNOWN;
 
         /** The stored value. */
@@ -61,7 +62,7 @@ public record ReportedRefund(
         }
     }
 
-    /** Our own refund, as ordered, as far as this outcome names it; else null. */
+    /** Describes our own refund of that amount by the outcome of a call; null if the outcome names no refund id. */
     public static @Nullable ReportedRefund of(ProviderOutcome outcome, Money ordered) {
         String id = outcome.namedRefundId();
         Status status = switch (outcome) {
@@ -72,7 +73,7 @@ public record ReportedRefund(
         return id == null ? null : new ReportedRefund(id, List.of(), ordered, status);
     }
 
-    /** What it means for the refund of ours that it may turn out to be. Only a hint: its amount was never compared. */
+    /** The status as an outcome. It is only a hint, because the amount was not compared with that of our refund. */
     public ProviderOutcome outcome() {
         return switch (status) {
             case SUCCEEDED -> new ProviderOutcome.Succeeded(providerRefundId);

@@ -2,7 +2,7 @@ package dev.refundfence.provider;
 
 import java.util.Locale;
 
-/** Why an operator must decide. Every time limit ends in one of these. */
+/** Why a refund goes to manual review, where an operator decides it. Every time limit ends in one of these. */
 public enum ReviewReason {
     /** The provider accepted the refund and did not finish it within {@code pending-for}. */
     PENDING_TOO_LONG,
@@ -12,15 +12,18 @@ public enum ReviewReason {
     DECLINED_AFTER_UNKNOWN,
     /** The refund was not found at the provider, and the contract does not allow a resend. */
     NO_RESEND_GUARANTEE,
-    /** A look-up found several refunds, or one that could be another operation's. */
+    /** A look-up found several refunds, or one that could be somebody else's. */
     AMBIGUOUS_LOOKUP,
-    /** A provider without keys shows a total from which it cannot be told whether our send was paid. */
+    /** A provider without idempotency keys shows a refunded total that does not tell whether our send was paid. */
     DIFFERENCE_UNCLEAR,
-    /** Such a provider's total before the send has differed from our records, or has not settled, for too long. */
+    /**
+     * Before the send, a provider without idempotency keys has for too long shown a refunded total that differs from
+     * our records or may still change.
+     */
     TOTAL_DIFFERS,
     /** The provider has refused the refund of an uncaptured payment, or the payment was not captured within three days, or never will be. */
     NOT_CAPTURED,
-    /** The provider's refund has another amount, currency or payment than was ordered. */
+    /** The provider's refund has another amount, currency or payment than we sent. */
     AMOUNT_MISMATCH,
     /** No send reached the provider within {@code unknown-for}. */
     PROVIDER_UNREACHABLE,
@@ -30,11 +33,14 @@ public enum ReviewReason {
     PAYMENT_DISPUTED,
     /** Money was given back in another way while the refund waited, and too little is left for it. */
     EXCEEDS_REFUNDABLE,
-    /** A refund made elsewhere, a chargeback or a transfer may have paid the same debt, so no send may begin. */
+    /** A refund made elsewhere, a chargeback or a bank transfer may have paid the customer already. */
     REFUNDED_OUTSIDE,
     /** The provider has captured less of the payment than the caller has registered. */
     CAPTURED_LESS,
-    /** A provider without keys has captured more than is registered, so the refund may be too small by a factor of 100. */
+    /**
+     * A provider without idempotency keys has captured more than is registered. The caller may have given dollars as
+     * minor units, and the refund would then be too small by a factor of 100.
+     */
     CAPTURED_MORE,
     /**
      * Our request might not refund the payment properly. Examples: a Stripe destination charge while no setting says who bears the
@@ -45,13 +51,13 @@ public enum ReviewReason {
     TRANSFER_UNAPPROVED,
     /** The provider has refused the refund because the account's balance is too low. */
     INSUFFICIENT_BALANCE,
-    /** The provider declined every send for another fixable cause, such as an API key of the wrong account. */
+    /** The provider declined every send for a cause that can be fixed, such as an API key of the wrong account. */
     REFUSED_FOR_NOW,
     /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */
     REFUSAL_UNCLEAR,
     /** The database has lost commits, which may have cancelled, decided or sent this refund. */
     LOST_COMMITS,
-    /** The stored request does not match the order: the database was modified. */
+    /** The stored request does not match the refund: somebody has modified the database. */
     REQUEST_ALTERED;
 
     /** The stored value. */

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param amount what moved
  * @param status the refund's status in the file
  * @param providerPaymentIds the ids under which the provider knows the payment; at most two, none if the file has none
- * @param entry tells one booking of this refund at the provider from another, and is the same in every report of that
- *     booking; empty if the file has nothing of the kind
+ * @param entry tells two bookings of the same refund apart, such as Stripe's balance transaction id. It is the same in
+ *     every file that shows that booking; empty if the file has nothing of the kind
  * @param mayBeConverted whether the amount is in the currency of the payout, which need not be the customer's
  * @param at when the provider booked it; null if the file does not say
  */
@@ -52,7 +52,7 @@ public record SettlementLine(
         providerPaymentIds = List.copyOf(providerPaymentIds);
     }
 
-    /** A line of our own plain form. */
+    /** A line of our own {@code plain} format, which has no payment ids and no time. */
     public SettlementLine(
             long line, @Nullable String providerKey, String providerRefundId, Money amount, Status status) {
         this(line, providerKey, providerRefundId, amount, status, List.of(), "", false, null);
@@ -97,7 +97,7 @@ public record SettlementLine(
         }
     }
 
-    /** This line of a refund as evidence. */
+    /** This line, which must be about a refund, as an event that can be matched with one of our refunds. */
     public ProviderEvent event() {
         return new ProviderEvent(
                 String.valueOf(line),
@@ -107,7 +107,7 @@ public record SettlementLine(
                 reported());
     }
 
-    /** This line for the case that it is about none of our refunds. */
+    /** The money of this line, as it is recorded if it belongs to none of our refunds. */
     public ReportedRefund reported() {
         return new ReportedRefund(
                 providerRefundId,
@@ -120,7 +120,8 @@ public record SettlementLine(
 
     private ProviderOutcome meaning(CallOrder order) {
         if (status != Status.SUCCEEDED) {
-            // Whatever its amount: a look-up decides.
+            // The amount of a failed or returned refund is not compared. The line is only a hint, and a look-up
+            // decides.
             return new Failed(providerRefundId, status.word());
         }
         return differsFrom(order.amount())

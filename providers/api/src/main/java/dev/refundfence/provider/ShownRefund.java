@@ -15,16 +15,17 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund as an adapter has read it in a reply, a list or a webhook. Adapters only describe it; {@link #comparedWith} is the one place
- * where it is compared with our order.
+ * A refund as an adapter has parsed it from a reply, a list or a webhook. Adapters only describe it;
+ * {@link #comparedWith} is the one place where it is compared with what we sent.
  *
  * @param id the provider's id, of at most 255 characters; null if the provider gives refunds none
  * @param providerKey our key as the provider shows it; null if it shows none
- * @param providerPaymentId its payment, in the form in which a payment is registered
- * @param amount in ISO 4217 minor units; null if the provider's amount is none in a known currency
- * @param reason the provider's code of why it is pending or has failed, or its word for a status that is unknown
- * @param reviewReason of a failed refund, as in {@link Failed}; {@code insufficient_balance} for a pending one that waits for the
- *     merchant's money; else null
+ * @param providerPaymentId the id of its payment, in the form in which a payment is registered
+ * @param amount in ISO 4217 minor units; null if the provider's amount is invalid or in an unknown currency
+ * @param reason the provider's code for why the refund is pending or has failed, or the provider's status if we do not
+ *     know that status
+ * @param reviewReason of a failed refund, as in {@link Failed}; {@code insufficient_balance} for a pending one that
+ *     waits for the merchant's money; else null
  */
 public record ShownRefund(
         @Nullable String id,
@@ -35,7 +36,7 @@ public record ShownRefund(
         String reason,
         @Nullable ReviewReason reviewReason) {
 
-    /** A refund whose reason needs no operator. */
+    /** A refund without a review reason. */
     public ShownRefund(
             @Nullable String id,
             @Nullable String providerKey,
@@ -46,15 +47,15 @@ public record ShownRefund(
         this(id, providerKey, providerPaymentId, amount, status, reason, null);
     }
 
-    /** How a {@link #localId} begins. */
+    /** The prefix of every {@link #localId}. */
     public static final String LOCAL = "local:";
 
-    /** What stands for the provider's id of a refund that has none. */
+    /** The id that we record for a refund to which its provider gives none: {@code local:} and our key. */
     public static String localId(ProviderKey key) {
         return LOCAL + key.value();
     }
 
-    /** What it means for that order. Any difference is a mismatch. Without an id it is booked as {@code local:} and our key. */
+    /** The outcome for our refund: a mismatch if payment, amount or key differ, and otherwise that of the status. */
     public ProviderOutcome comparedWith(CallOrder order) {
         StringJoiner differences = new StringJoiner(", ");
         if (!providerPaymentId.equals(order.providerPaymentId())) {
@@ -79,17 +80,20 @@ public record ShownRefund(
         };
     }
 
-    /** The result of a send or a look-up whose reply shows it. {@code payload}: the evidence, without secrets and personal data. */
+    /**
+     * This refund as the result of a send or a look-up. {@code payload} is stored as evidence, so it must contain no
+     * secrets and no personal data.
+     */
     public ProviderGateway.ProviderResult result(CallOrder order, String payload) {
         return new ProviderGateway.ProviderResult(comparedWith(order), reply(payload));
     }
 
-    /** It as the content of the webhook with that id. */
+    /** This refund as the event of the webhook with that id. {@code payload} is stored as evidence. */
     public ProviderEvent event(String eventId, String payload) {
         return event(eventId, payload, null);
     }
 
-    /** The same with {@link ReportedRefund#madeBy}. */
+    /** Like {@link #event(String, String)}, with the {@link ReportedRefund#madeBy} time; null if that is unknown. */
     public ProviderEvent event(String eventId, String payload, @Nullable Instant madeBy) {
         return new ProviderEvent(
                 eventId,
@@ -99,7 +103,7 @@ public record ShownRefund(
                 id == null ? null : new ReportedRefund(id, List.of(providerPaymentId), amount, status, madeBy));
     }
 
-    /** It as an entry of its payment's list. It must have an id and an amount. {@code madeAt}: null if unknown. */
+    /** This refund as an entry of its payment's list. It must have an id and an amount. Its time may be null. */
     public Listing.ListedRefund listed(CallOrder order, String payload, @Nullable Instant madeAt) {
         String name = Objects.requireNonNull(id);
         return new Listing.ListedRefund(

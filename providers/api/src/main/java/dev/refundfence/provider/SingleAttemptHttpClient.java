@@ -90,7 +90,7 @@ public final class SingleAttemptHttpClient {
         }
     }
 
-    /** Only the body's state decides whether anything was sent. The failure just selects the code. */
+    /** Aborts the request. Only the body's state decides whether anything was sent; the two codes are just labels. */
     private static HttpResult stop(CompletableFuture<?> reply, SendOnceBody onceBody, String before, String after) {
         boolean nothingSent = onceBody.giveUp();
         reply.cancel(true);

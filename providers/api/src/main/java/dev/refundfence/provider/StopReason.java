@@ -9,21 +9,24 @@ import java.util.Locale;
 public enum StopReason {
     /** New evidence, or a send that the database may have lost, must be looked up before a send. */
     LOOK_UP_FIRST,
-    /** This process is not configured for the refund's provider or account. Another process may be. */
+    /** This instance is not configured for the refund's provider or account. Another instance may be. */
     WRONG_ACCOUNT,
     /** The provider takes no call of the account for a time that it has named. */
     LOCKED_OUT,
     /** The provider's daily batch is running or about to. */
     DAILY_BATCH,
-    /** Another refund of the payment is in flight, at a provider that cannot tell two apart. */
+    /** Another refund of the payment is in flight, at a provider where two refunds cannot be told apart. */
     TURN_TAKEN,
     /** Sends to the provider are paused, until an operator resumes them. */
     PAUSED,
     /** The database may have lost commits, or this process has not been able to check that lately. */
     DATABASE_IN_DOUBT,
-    /** The database may have lost a send, a cancel or a decision, and neither a look-up nor the key can tell. */
+    /**
+     * The database may have lost a send, a cancel or a decision, and neither a look-up nor the idempotency key makes a
+     * send safe.
+     */
     LOST_COMMITS,
-    /** A failover may have lost reports about the payment, and no read would show them. */
+    /** A database failover may have lost webhooks about the payment, and reading the payment would not replace them. */
     WEBHOOK_GAP,
     /** The refund's batch was cancelled after sends of this refund that have paid nothing. */
     BATCH_CANCELLED,
@@ -35,13 +38,17 @@ public enum StopReason {
     DISPUTED,
     /** An operator has recorded that the refund was paid another way, and that is neither approved nor dismissed. */
     TRANSFER_UNAPPROVED,
-    /** Other money may have paid the same debt or may be about to, and time will tell. */
+    /**
+     * Another refund, chargeback or bank transfer may have paid the customer or be about to, and is not confirmed yet.
+     */
     OTHER_MONEY_UNCONFIRMED,
     /** Money was given back in another way, and the payment no longer covers its open refunds. */
     EXCEEDS_REFUNDABLE,
-    /** Other money has left the payment, and may have paid the same debt. */
+    /**
+     * A refund made elsewhere, a chargeback or a bank transfer has left the payment, and may have paid the customer.
+     */
     REFUNDED_OUTSIDE,
-    /** An earlier send is open, and the provider may have forgotten its key. */
+    /** An earlier send has an unknown outcome, and the provider may have forgotten its idempotency key. */
     KEY_TOO_OLD,
     /** The payment must be read at the provider first, or has changed while it was read. */
     PAYMENT_UNREAD,
@@ -51,7 +58,9 @@ public enum StopReason {
     PAYMENT_CURRENCY_DIFFERS,
     /** The provider has captured less than the caller has registered. */
     CAPTURED_LESS,
-    /** A provider without keys has captured more than is registered, as when dollars were given as minor units. */
+    /**
+     * A provider without idempotency keys has captured more than is registered, as when dollars were given as cents.
+     */
     CAPTURED_MORE,
     /** Our request would not refund this kind of payment properly. */
     PAYMENT_UNSUPPORTED,
@@ -59,7 +68,7 @@ public enum StopReason {
     NOT_CAPTURED,
     /** The payment is unpaid, voided or has failed. */
     CAPTURE_ENDED,
-    /** Somebody's refund of the payment is still on its way, so that its total may yet change. */
+    /** Another refund of the payment, ours or not, is still on its way, so the refunded total may yet change. */
     OTHER_REFUND_PENDING,
     /** The payment's refunded total is not that of our records: the read is stale, or a refund has come back. */
     TOTAL_DIFFERS,

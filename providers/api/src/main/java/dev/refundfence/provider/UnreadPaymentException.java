@@ -6,14 +6,14 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the read of a payment at the first request that has no usable reply. */
+/** Ends the read of a payment at the first request without a usable reply. The static methods throw it. */
 public final class UnreadPaymentException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private final transient NotSent notSent;
 
-    /** {@code notSent}: why the send that the read was for does not begin. */
+    /** {@code notSent} says why the send that needed the read cannot begin. */
     public UnreadPaymentException(NotSent notSent) {
         super(notSent.why());
         this.notSent = notSent;
@@ -23,7 +23,10 @@ public final class UnreadPaymentException extends Exception {
         return notSent;
     }
 
-    /** The body of a reply with status 200. {@code refusal} interprets any other reply; null if it says nothing certain. */
+    /**
+     * Returns the body of a reply with status 200, and throws for anything else. {@code refusal} gives the reason for
+     * an error reply, or null to treat the provider as unreachable.
+     */
     public static String body(HttpResult http, Function<HttpResult.Replied, @Nullable NotSent> refusal)
             throws UnreadPaymentException {
         return switch (http) {
@@ -46,13 +49,13 @@ public final class UnreadPaymentException extends Exception {
         }
     }
 
-    /** A field that the reply must have. */
+    /** Returns a field that the reply must have, and throws if it is null. */
     public static <T> T required(@Nullable T field) throws UnreadPaymentException {
         require(field != null);
         return Objects.requireNonNull(field);
     }
 
-    /** For a payment whose remaining amount does not fit its refunds. {@code shown}: the provider's figures. */
+    /** For a payment whose remaining amount does not fit its refunds. {@code shown} quotes the provider's figures. */
     public static UnreadPaymentException totalsDisagree(String shown) {
         return new UnreadPaymentException(new NotSent(StopReason.TOTAL_DIFFERS, shown, null));
     }

@@ -21,30 +21,31 @@ public sealed interface WebhookMessage {
     /** The signature or its time is invalid. The message is not stored, because its id could block the genuine one. */
     record Forged(String why) implements Rejected {}
 
-    /** It cannot be verified now, for example without the provider's certificate. */
+    /** The webhook cannot be verified now, for example because the provider's certificate cannot be fetched. */
     record Unverifiable(String why) implements Rejected {}
 
-    /** It comes from the provider, but in a format in which we cannot check its signature. The sender is told {@code why} too. */
+    /** The provider has sent a format whose signature we cannot check. Our error response contains {@code why}. */
     record WrongFormat(String why) implements Rejected {}
 
-    /** Authentic, about a refund. */
+    /** An authentic webhook about a refund. */
     record Authentic(ProviderEvent event) implements WebhookMessage {}
 
-    /** Authentic, about a chargeback. */
+    /** An authentic webhook about a chargeback. */
     record Disputed(Dispute dispute) implements WebhookMessage {}
 
-    /** Authentic. It says that money may have left a payment, but names no refund or dispute. */
+    /** An authentic webhook which says that money may have left a payment, but describes no refund or dispute. */
     record Hinted(PaymentHint hint) implements WebhookMessage {}
 
     /**
-     * Authentic. It says that the customer was never charged, for example because the authorisation was cancelled. Only for a provider
-     * whose payments cannot be read.
+     * An authentic webhook which says that the customer was never charged, for example because the authorisation was
+     * cancelled. Only for a provider whose payments cannot be read.
      *
      * @param providerPaymentId at most 255 characters
      * @param eventType the provider's name of the event, for operators; at most 50 characters
-     * @param amount what was cancelled or has expired. A payment that is registered with another amount was captured in part, and
-     *     only its rest has ended. Null if the event counts whatever is registered
-     * @param wasAuthorised false for a declined payment. Those are many, so they are not remembered until a registration
+     * @param amount what was cancelled or has expired. The event counts only if the payment is registered with this
+     *     amount: if 60.00 of 100.00 are captured, the end of the other 40.00 changes nothing. Null if it always counts
+     * @param wasAuthorised false for a declined payment. Those are many, so the event is stored only if the payment is
+     *     registered already
      */
     record Uncollected(
             String providerPaymentId,
@@ -52,7 +53,9 @@ public sealed interface WebhookMessage {
             @Nullable Money amount,
             boolean wasAuthorised) implements WebhookMessage {}
 
-    /** Authentic. It says that the money of the {@link Uncollected} message with these two values was collected after all. */
+    /**
+     * An authentic webhook that revokes the {@link Uncollected} with these two values: the money was collected later.
+     */
     record Collected(String providerPaymentId, String eventType) implements WebhookMessage {}
 
     /** Several messages, which are stored in this order. If one of them is forged, the reader must reject the whole. */
@@ -76,7 +79,7 @@ public sealed interface WebhookMessage {
      */
     record Ignored(@Nullable String warning) implements WebhookMessage {
 
-        /** An authentic one. */
+        /** An ignored webhook that is authentic. */
         public Ignored() {
             this(null);
         }

@@ -15,7 +15,7 @@ public final class WholeDollars {
     /** The currency's code. */
     public static final String TWD = "TWD";
 
-    /** For a contract's {@link ProviderContract.Terms}. */
+    /** The {@code exponents} for the contract of a provider that takes whole dollars only. */
     public static final Map<String, Integer> EXPONENTS = Map.of(TWD, 0);
 
     private static final long CENTS = 100;
@@ -23,7 +23,10 @@ public final class WholeDollars {
 
     private WholeDollars() {}
 
-    /** The amount as a provider takes it. Throws {@link IllegalArgumentException} for another currency, for cents, and for less than a dollar. */
+    /**
+     * The amount in whole dollars. Throws {@link IllegalArgumentException} for another currency, for an amount with
+     * cents, and for less than a dollar.
+     */
     public static long of(Money amount) {
         if (!amount.currency().equals(TWD) || amount.minor() <= 0 || amount.minor() % CENTS != 0) {
             throw new IllegalArgumentException("this provider takes only whole dollars of TWD, not " + amount);

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the values of providers' reports. Only their own spelling is accepted, except that trailing zeros may be lost: a comma may be a
- * decimal mark or a thousands mark. A wrong value throws {@link IllegalArgumentException}.
+ * Parses the cells of settlement files. Only the provider's own notation is accepted, with or without trailing zeros. A
+ * comma is refused, because it may be a decimal or a thousands separator. An invalid value throws
+ * {@link IllegalArgumentException}.
  */
 public final class Fields {
 
@@ -25,7 +26,7 @@ public final class Fields {
             "; bring the file as it was downloaded, because a spreadsheet changes such values when it saves";
 
     private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
-    // What a spreadsheet makes of an id of many digits. The last digits are lost.
+    // A spreadsheet turns an id of many digits into a number such as 8.5E+15, and loses the last digits.
     private static final Pattern SCIENTIFIC = Pattern.compile("\\d([.,]\\d+)?E\\+\\d+");
     private static final Pattern OUR_KEY = Pattern.compile("[a-z0-9-]{16,52}");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,12}(\\.\\d{1,3})?");
@@ -47,7 +48,7 @@ public final class Fields {
         return text;
     }
 
-    /** The ids of those columns that are not empty. */
+    /** The ids in these columns, skipping empty cells. */
     public static List<String> ids(CsvRow row, String... columns) {
         return Stream.of(columns)
                 .filter(column -> row.optional(column) != null)
@@ -55,7 +56,7 @@ public final class Fields {
                 .toList();
     }
 
-    /** The first of these free texts that has the form of our keys; null if none has. */
+    /** The first value in these free-text columns that has the form of our provider keys; null if none has. */
     public static @Nullable String key(CsvRow row, String... columns) {
         return Stream.of(columns)
                 .map(row::text)

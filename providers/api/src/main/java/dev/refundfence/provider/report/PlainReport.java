@@ -9,10 +9,10 @@ import dev.refundfence.provider.SettlementLine.Status;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Our own form, for a provider whose reports have no reader. */
+/** Reads our own settlement format, to which operators convert the files of a provider that has no reader. */
 public final class PlainReport extends Report {
 
-    /** The name of its format, which every provider takes. */
+    /** The name of this format, which is accepted for every provider. */
     public static final String NAME = "plain";
 
     private static final Columns COLUMNS =
@@ -36,7 +36,7 @@ public final class PlainReport extends Report {
                 status(row));
     }
 
-    /** The form names no payment, so it cannot show a chargeback. */
+    /** This format has no column for the payment, so it cannot show a chargeback. */
     private static Status status(CsvRow row) {
         return Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED)
                 .filter(status -> status.word().equals(row.text("status")))

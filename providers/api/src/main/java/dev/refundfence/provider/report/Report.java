@@ -34,13 +34,16 @@ public abstract class Report {
     private @Nullable Instant first;
     private @Nullable Instant last;
 
-    /** {@code account}: as the provider names it; empty if it is not configured. */
+    /** {@code account} is the merchant account as the provider's files name it; empty if it is not configured. */
     protected Report(CsvFile csv, String account) {
         this.csv = csv;
         this.account = account;
     }
 
-    /** Null if the row is about neither a refund nor a chargeback. One that may be, and is not read, must be {@linkplain #passOver counted}. */
+    /**
+     * Parses a row; null if it is about neither a refund nor a chargeback. Call {@link #passOver} for a row that is not
+     * understood but may be about one.
+     */
     protected abstract @Nullable SettlementLine read(CsvRow row);
 
     /** Throws if a totals row contradicts the rows above it. It may have fewer columns than the header. */
@@ -71,19 +74,21 @@ public abstract class Report {
         return types.isEmpty() ? null : Bounded.text(types, LONGEST_TEXT);
     }
 
-    /** Counts a row of that type which is not read, so that the statement names it. */
+    /** Counts a skipped row of that type, so that operators are told about it. */
     protected final void passOver(String type) {
         String name = Fields.quoted(type);
         passedOver.merge(
                 passedOver.size() < MOST_TYPES || passedOver.containsKey(name) ? name : "others", 1L, Long::sum);
     }
 
-    /** Whether the name of a type says that it is about a refund or a dispute. */
+    /** Whether the name of a row's type contains "refund", "dispute" or "chargeback". */
     protected static boolean givesMoneyBack(String type) {
         return GIVES_MONEY_BACK.matcher(type).find();
     }
 
-    /** Passes on the refund lines in their order, and returns what is wrong with the other rows. */
+    /**
+     * Passes each refund and chargeback to {@code action} in the file's order, and returns the errors of invalid rows.
+     */
     public final LineFaults readAll(Consumer<SettlementLine> action) {
         LineFaults faults = new LineFaults();
         for (CsvRow row = csv.next(); row != null; row = csv.next()) {
@@ -109,7 +114,7 @@ public abstract class Report {
         return rows;
     }
 
-    /** Extends the time that the file covers. */
+    /** Extends the period that the file covers, {@link #from} to {@link #until}, to include this time. */
     protected final void covers(Instant time) {
         first = first == null || time.isBefore(first) ? time : first;
         last = last == null || time.isAfter(last) ? time : last;
@@ -134,7 +139,10 @@ public abstract class Report {
         }
     }
 
-    /** A provider may add columns, so others are ignored. */
+    /**
+     * Throws, with the advice {@code fix}, if one of these columns is missing or repeated. Other columns are ignored,
+     * because a provider may add some.
+     */
     protected final void requireColumns(Columns read, String fix) {
         csv.allowUndecodable();
         List<String> faults = read.faults(csv.header().stream()

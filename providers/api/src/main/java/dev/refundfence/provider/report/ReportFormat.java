@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
-/** A kind of settlement file. The application finds subclasses as it finds a {@code ProviderType}. Thread-safe. */
+/** A kind of settlement file. The application finds subclasses with {@link java.util.ServiceLoader}. Thread-safe. */
 public abstract class ReportFormat {
 
     private final String name;
@@ -13,7 +13,7 @@ public abstract class ReportFormat {
     private final Predicate<List<String>> recogniser;
     private final BiFunction<CsvFile, String, Report> reader;
 
-    /** Takes the answers of {@link #name}, {@link #title}, {@link #recognises} and {@link #open}. */
+    /** The arguments implement {@link #name}, {@link #title}, {@link #recognises} and {@link #open}. */
     protected ReportFormat(
             String name, String title, Predicate<List<String>> recogniser, BiFunction<CsvFile, String, Report> reader) {
         this.name = name;
@@ -22,7 +22,10 @@ public abstract class ReportFormat {
         this.reader = reader;
     }
 
-    /** The value of {@code settlement-format} that selects it, in lower case. A provider of the type with this name takes it by default. */
+    /**
+     * The value of {@code settlement-format} that selects this format, in lower case. It is the default for providers
+     * whose type has the same name.
+     */
     public final String name() {
         return name;
     }
@@ -37,7 +40,7 @@ public abstract class ReportFormat {
         return recogniser.test(header);
     }
 
-    /** Whether a file of this format shows that its end is missing. */
+    /** Whether a file of this format has a closing row, by which a cut-off file can be detected. */
     public boolean marksItsEnd() {
         return false;
     }
@@ -45,7 +48,7 @@ public abstract class ReportFormat {
     /**
      * Begins one pass over the file. Throws {@link IllegalArgumentException} with the fix if it lacks columns.
      *
-     * @param account as the provider names it; empty if it is not configured
+     * @param account the merchant account as the provider's files name it; empty if it is not configured
      */
     public final Report open(CsvFile csv, String account) {
         return reader.apply(csv, account);

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 /** One authentic item of a webhook. {@code docs/providers/adyen.md} lists what each event code means. */
 record AdyenEvent(Json item) {
 
-    /** Ends the id of a refund that Adyen has paid after its failure. That failure is final for the id that it named. */
+    /**
+     * A suffix for the id of a refund that Adyen has paid after reporting its failure. We treat a failure as final for
+     * its id, so the late payment needs another id.
+     */
     private static final String AGAIN = "again";
 
     WebhookMessage message() {
@@ -41,7 +44,7 @@ record AdyenEvent(Json item) {
             case "CANCEL_OR_REFUND", "REVERSAL" -> happened ? cancelOrRefund(code) : new Ignored();
             case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
                 success.equals("false") ? new Ignored() : uncollected(code, AdyenAmounts.fromWire(item), true);
-            // Its amount may be that of one capture among several, so any amount counts.
+            // No amount is passed on, because a failure counts even if it is of one capture among several.
             case "CAPTURE_FAILED" -> success.equals("false") ? new Ignored() : uncollected(failedCapture(), null, true);
             case "CAPTURE" ->
                 isRecaptured() && isReference(item.string("originalReference"))
@@ -49,9 +52,10 @@ record AdyenEvent(Json item) {
                         : new Ignored();
             case "AUTHORISATION" -> success.equals("false") ? uncollected(code, null, false) : new Ignored();
             case "OFFER_CLOSED" -> uncollected(code, null, false);
-            // The customer has the money; only Adyen's own settlement is open.
+            // The customer has the money, and only Adyen's own settlement of the refund is open.
             case "REFUND_NOT_CLEARED" -> new Ignored();
-            // Which refund it names is not documented. That refund goes on counting, which is the safe side.
+            // Adyen does not document which refund VOID_PENDING_REFUND names. So operators get the event, and the
+            // refund goes on counting as paid out, which cannot cause a second payment.
             case "VOID_PENDING_REFUND", "" -> unreadable();
             default -> {
                 Dispute.Status status = disputeStatus(code);
@@ -66,7 +70,10 @@ record AdyenEvent(Json item) {
         };
     }
 
-    /** Null unless the code is a known stage of a dispute. Adyen's own word for the dispute's status is the more exact of the two. */
+    /**
+     * Null unless the code is a known stage of a dispute. The field {@code disputeStatus} is more exact than the code,
+     * and overrides it unless the code means a loss.
+     */
     private Dispute.@Nullable Status disputeStatus(String code) {
         Dispute.Status usual = switch (code) {
             case "NOTIFICATION_OF_CHARGEBACK",
@@ -101,14 +108,17 @@ record AdyenEvent(Json item) {
     private WebhookMessage cancelOrRefund(String code) {
         return switch (item.string("additionalData", "modification.action")) {
             case "refund" -> refund(Status.SUCCEEDED);
-            // A REVERSAL may also have cancelled a refund.
+            // A REVERSAL may have cancelled a refund instead of the payment, so operators must read it.
             case "cancel" ->
                 code.equals("REVERSAL") ? unreadable() : uncollected(code, AdyenAmounts.fromWire(item), true);
             default -> refund(Status.UNKNOWN);
         };
     }
 
-    /** With its amount, so that the recapture of 40.00 leaves a failed capture of 60.00 standing. */
+    /**
+     * The event type of a failed capture. It includes the amount, so that a later successful recapture of 40.00 does
+     * not revoke a failed capture of 60.00.
+     */
     private String failedCapture() {
         Money amount = AdyenAmounts.fromWire(item);
         return "CAPTURE_FAILED" + (amount == null ? "" : " " + amount);
@@ -116,7 +126,8 @@ record AdyenEvent(Json item) {
 
     private WebhookMessage uncollected(String eventType, @Nullable Money amount, boolean wasAuthorised) {
         String code = item.string("eventCode");
-        // A modification has a reference of its own. These three are about the authorisation itself.
+        // An event about a modification, such as a cancellation, names its payment in originalReference. These three
+        // can be about the authorisation itself, and then name the payment in pspReference.
         boolean isOfAuthorisation =
                 List.of("AUTHORISATION", "OFFER_CLOSED", "EXPIRE").contains(code)
                         && item.string("originalReference").isEmpty();
@@ -127,8 +138,8 @@ record AdyenEvent(Json item) {
     }
 
     /**
-     * A failure with a hint that counts as no money, and stops the payment's sends and transfers until two operators have looked. After a
-     * card scheme's rejection, for example, Adyen often fixes the cause and pays after all.
+     * A failure that Adyen may yet reverse: after a card scheme's rejection it often fixes the cause and pays. The
+     * added hint of zero counts as no money, but stops the payment's refunds until two operators have looked.
      */
     private WebhookMessage doubtfulFailure() {
         ShownRefund refund = shown(item.string("pspReference"), Status.FAILED);
@@ -144,7 +155,7 @@ record AdyenEvent(Json item) {
         return new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
     }
 
-    /** The event with Adyen's sentence about it, and with this hint. */
+    /** A copy of the event with Adyen's {@code reason} sentence, and with the hint unless that is null. */
     private ProviderEvent withReason(ProviderEvent event, @Nullable PaymentHint hint) {
         Reply reply = event.reply().withReason(item.string("reason"));
         return new ProviderEvent(
@@ -154,17 +165,18 @@ record AdyenEvent(Json item) {
     private WebhookMessage refund(Status status) {
         ShownRefund refund = shown(item.string("pspReference") + (isPaidAfterAll() ? AGAIN : ""), status);
         if (refund != null) {
-            // Where somebody else's refund is refused, our own earlier refund is the likely cause.
+            // "Already refunded" hints at unknown money only if the refused refund is ours. If somebody else's refund
+            // is refused, our own earlier refund is the likely cause.
             PaymentHint moneyLeft =
                     status == Status.FAILED && key() != null && refusal().saysMoneyLeft()
                             ? new PaymentHint(List.of(refund.providerPaymentId()), null)
                             : null;
-            // The date of the first event about a refund is a time by which it was made.
+            // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event =
                     refund.event(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate"));
             return new Authentic(status == Status.SUCCEEDED ? event : withReason(event, moneyLeft));
         }
-        // Money may have left, although we cannot tell how much.
+        // The event has no valid amount, but money may have left. So it is reported as a refund of unknown amount.
         return isReference(item.string("pspReference")) && isReference(item.string("originalReference"))
                 ? new Authentic(new ProviderEvent(
                         id(),
@@ -180,13 +192,13 @@ record AdyenEvent(Json item) {
     }
 
     /**
-     * A reversal may have a reference of its own. Our key then says which refund has come back. If a failover has lost that key, the hint
-     * puts the whole payment in doubt.
+     * Reads REFUNDED_REVERSED: a paid refund has come back. The event may have a {@code pspReference} of its own, so
+     * our key identifies the refund. If a failover has lost that key, the hint stops the payment's refunds.
      */
     private WebhookMessage reversal() {
         ShownRefund named = shown(item.string("pspReference"), Status.FAILED);
         if (named == null || key() == null) {
-            // Its reference may be that of no refund that we know, and its amount only a part.
+            // Without our key we cannot tell which refund has come back, or whether all of it has.
             return doubtfulFailure();
         }
         ProviderEvent event = named.event(id(), evidence());
@@ -198,7 +210,7 @@ record AdyenEvent(Json item) {
                     ShownRefund returned = ours == null ? null : shown(ours, Status.FAILED);
                     ProviderOutcome outcome =
                             Objects.requireNonNullElse(returned, named).comparedWith(order);
-                    // A mismatch would read as money on its way, which a booked refund takes for a late event.
+                    // A mismatch suggests money on its way, so a paid refund would ignore it as a late event.
                     return outcome instanceof ProviderOutcome.Mismatch ? new Unknown("reversal_differs") : outcome;
                 },
                 event.reply().withReason(item.string("reason")).with(doubtAbout(named))));
@@ -208,7 +220,7 @@ record AdyenEvent(Json item) {
         return item.string("eventCode").equals("REFUND") && isRecaptured();
     }
 
-    /** https://docs.adyen.com/online-payments/capture/failure-reasons */
+    /** Whether Adyen has retried after a failure: https://docs.adyen.com/online-payments/capture/failure-reasons */
     private boolean isRecaptured() {
         return item.scalar("success").equals("true")
                 && item.string("reason").toLowerCase(Locale.ROOT).contains("recaptured");
@@ -239,12 +251,12 @@ record AdyenEvent(Json item) {
                         item.string("eventCode").toLowerCase(Locale.ROOT));
     }
 
-    // The signature covers that the refund was refused, and only the basic authentication covers why.
+    // The field "reason" is not signed. Only the webhook's basic authentication protects it.
     private AdyenRefusal refusal() {
         return AdyenRefusal.of(item.string("reason"));
     }
 
-    /** Later events of a dispute may not name the payment. The store then takes it from the dispute's other events. */
+    /** Later events of a dispute may not name the payment, which is then taken from the dispute's other events. */
     private WebhookMessage dispute(Dispute.Status status) {
         String payment = item.string("originalReference");
         return isReference(item.string("pspReference"))
@@ -261,7 +273,10 @@ record AdyenEvent(Json item) {
         return new Authentic(ProviderEvent.unreadable(Sha256.hex(item.whole()), item.whole()));
     }
 
-    /** Events have no id. The date is a part of ours, because a refund can fail and be paid more than once; a repeat with a new date does no harm. */
+    /**
+     * Adyen's events have no id, so we build one. It includes the date, because a refund can fail and be paid more than
+     * once. A redelivery with a new date does no harm.
+     */
     private String id() {
         return Stream.of("eventCode", "pspReference", "success", "eventDate")
                         .map(item::scalar)

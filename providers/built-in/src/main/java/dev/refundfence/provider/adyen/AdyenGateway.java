@@ -27,21 +27,24 @@ import org.jspecify.annotations.Nullable;
 /** Adyen's adapter, for version 72 of its Checkout API. It can only send: no operation reads a refund or a payment. Thread-safe. */
 final class AdyenGateway extends HttpGateway {
 
-    /** Adyen's references have 16 characters. One of another length is still stored, if it fits. */
+    /** The form of a {@code pspReference}. It has 16 characters, but any length that fits our column is accepted. */
     static final Pattern REFERENCE = Pattern.compile("[A-Za-z0-9]{1,255}");
 
-    /** The key is in flight, or Adyen's store of keys is down. */
+    /** Error codes that decide nothing: a request with this key is in flight, or Adyen's store of keys is down. */
     private static final Set<String> UNDECIDED = Set.of("703", "704");
 
-    /** The payment is unknown, or of the other mode. If these were final, one wrong setting would fail every refund. */
+    /**
+     * Error codes for an unknown payment and for the wrong mode. If they were final, one wrong setting would fail every
+     * refund.
+     */
     private static final Set<String> FIXABLE = Set.of("167", "906");
 
-    /** The amount is invalid, or the currency is not supported. */
+    /** Error codes for an invalid amount and an unsupported currency. */
     private static final Set<String> FINAL = Set.of("137", "138");
 
     private static final int LONGEST_REFERENCE = 80;
 
-    /** Adyen takes no free text as a reason. */
+    /** The values of {@code merchantRefundReason}. Adyen takes no free text as a reason. */
     private static final Set<String> REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
 
     AdyenGateway(ProviderSettings settings) {
@@ -94,7 +97,10 @@ final class AdyenGateway extends HttpGateway {
                 http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(order, reply));
     }
 
-    /** Our key, which may follow an order number and a slash; else null. A refund from the Customer Area shows the payment's own reference. */
+    /**
+     * Our key in a merchant reference such as {@code A-1001/<key>} or {@code <key>}; null if there is none. A refund
+     * from Adyen's Customer Area has the payment's reference there.
+     */
     static @Nullable String key(String reference) {
         String key = reference.substring(reference.lastIndexOf('/') + 1);
         return key.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? key : null;
@@ -118,7 +124,7 @@ final class AdyenGateway extends HttpGateway {
             return new ProviderResult(error(reply, body), new Reply("http_" + reply.status(), null, evidence))
                     .withReason(body.string("message"));
         }
-        // Adyen has checked neither the balance nor the capture yet.
+        // "received" is only pending, because Adyen has checked neither the balance nor the capture yet.
         String status = body.string("status");
         return new ShownRefund(
                         body.string("pspReference"),

@@ -23,7 +23,8 @@ public final class AdyenProvider extends BuiltInProvider {
 
     private static final URI TEST = URI.create("https://checkout-test.adyen.com");
 
-    // Nothing can be looked up. The resend is the only question, and the webhook the only answer, so it is proof.
+    // Adyen has no look-up. After a lost reply we can only resend, and only a webhook tells the result, so the webhook
+    // must count as proof.
     private static final ProviderContract CONTRACT = ProviderContract.SILENT
             .with(new KeyPromise(
                     Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofDays(7), Resend.REPLAYS_ACCEPTED))
@@ -59,7 +60,8 @@ public final class AdyenProvider extends BuiltInProvider {
             faults.add(
                     "webhook-secrets must have the webhook's HMAC key, because Adyen tells a result in no other way");
         }
-        // The signature leaves out the mode and the date, which decides between the results of a dispute.
+        // Basic authentication is required because the signature covers neither the mode (test or live) nor the event's
+        // date, which decides which result of a dispute is the latest.
         if (settings.get("webhook-user").isEmpty()
                 || settings.get("webhook-password").isEmpty()) {
             faults.add("webhook-user and webhook-password must be those of the webhook's basic authentication");

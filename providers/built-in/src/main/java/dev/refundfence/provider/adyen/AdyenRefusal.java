@@ -43,7 +43,7 @@ enum AdyenRefusal {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Null if the refund fails. */
+    /** Why the refund goes to review; null if it fails instead. */
     @Nullable
     ReviewReason reviewReason() {
         return reviewReason;

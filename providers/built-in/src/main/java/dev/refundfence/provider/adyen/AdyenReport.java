@@ -32,7 +32,8 @@ public final class AdyenReport extends Report {
                     "gross credit (gc)"),
             List.of("timezone", "modification merchant reference", "batch number"));
 
-    // Hours from UTC. The JDK takes BST for Bangladesh. Any other zone is read as UTC, which only shifts the period.
+    // Hours from UTC by abbreviation, because the JDK takes BST for Bangladesh. Any other zone is read as UTC, which
+    // only shifts the period that the file covers.
     private static final Map<String, Integer> ZONES = Map.ofEntries(
             entry("BST", 1),
             entry("CET", 1),
@@ -58,7 +59,7 @@ public final class AdyenReport extends Report {
     protected @Nullable SettlementLine read(CsvRow row) {
         String type = row.text("type").toLowerCase(Locale.ROOT);
         if (type.isEmpty()) {
-            // A totals row has no reference.
+            // A row without a type is a totals row, unless it has a modification reference.
             if (row.optional("modification reference") != null) {
                 passOver("without a type");
             }
@@ -104,7 +105,7 @@ public final class AdyenReport extends Report {
                 Fields.decimal(row, amount, "gross currency"),
                 status,
                 Fields.ids(row, "psp reference"),
-                // One batch can have a dispute's first and second chargeback.
+                // One batch can have a dispute's first and second chargeback, which must count as two bookings.
                 row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,
                 at);

@@ -82,7 +82,10 @@ final class AdyenWebhooks implements WebhookReader {
         return messages.stream().filter(Forged.class::isInstance).findFirst().orElseGet(() -> new Batch(messages));
     }
 
-    /** An item that we ignore needs no signature. Adyen holds all later events back while one is rejected. */
+    /**
+     * Checks an item's signature. An item that we ignore anyway is acknowledged even with a bad signature, because
+     * Adyen holds all later events back while one is rejected.
+     */
     private WebhookMessage verified(Json item, String mode) {
         WebhookMessage message = message(item, mode);
         if (isSigned(item)) {
@@ -106,7 +109,7 @@ final class AdyenWebhooks implements WebhookReader {
         return mode.equals(Boolean.toString(live)) && !account.isEmpty() ? message : event.unreadable();
     }
 
-    /** Older endpoints insist on this text. */
+    /** Adyen's older webhook configurations require this text in the response. */
     @Override
     public String acknowledgement() {
         return "[accepted]";

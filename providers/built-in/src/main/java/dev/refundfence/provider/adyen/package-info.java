@@ -1,4 +1,4 @@
-/** Adyen as a provider, by the rules whose sources its README gives. */
+/** The adapter for Adyen. {@code docs/providers/adyen.md} gives the sources of its rules. */
 @NullMarked
 package dev.refundfence.provider.adyen;
 

@@ -15,12 +15,16 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The call of ECPay's JSON API that finds a card payment by its {@code MerchantTradeNo}, and answers with its {@code gwsr}
- * (https://developers.ecpay.com.tw/?p=45925). In both directions the field {@code Data} is JSON, URL-encoded and then encrypted.
+ * The call of ECPay's JSON API that finds a card payment by its {@code MerchantTradeNo}, and answers with its
+ * {@code gwsr}, the number of the card's authorisation (https://developers.ecpay.com.tw/?p=45925). In both directions
+ * the field {@code Data} is JSON, URL-encoded and then encrypted.
  */
 record EcPayCardDetail(ProviderSettings settings) {
 
-    /** That API has its own host: {@code ecpayment} in place of {@code payment}. A proxy or a stand-in serves both at {@code base-url}. */
+    /**
+     * The JSON API's host begins with {@code ecpayment} instead of {@code payment}. A proxy or a fake serves both APIs
+     * at {@code base-url}.
+     */
     URI address() {
         String base = settings.baseUrl().toString();
         return URI.create(base.replaceFirst("^https://(payment(-stage)?\\.ecpay\\.com\\.tw)$", "https://ec$1")

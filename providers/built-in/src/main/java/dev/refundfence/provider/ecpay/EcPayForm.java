@@ -19,7 +19,7 @@ final class EcPayForm {
 
     private EcPayForm() {}
 
-    /** The fields in the order of their names, whatever the case. No value that we send needs encoding. */
+    /** The fields as form text, sorted by name regardless of case. No value that we send needs encoding. */
     static String text(Map<String, String> fields) {
         return fields.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(String.CASE_INSENSITIVE_ORDER))
@@ -45,7 +45,8 @@ final class EcPayForm {
 
     /** The sorted text that a reply's {@code CheckMacValue} signs; null if it is missing or wrong. */
     static @Nullable String signedText(String reply, String hashKey, String hashIv) {
-        // A value may hold "&" and "=", so the reply is first taken as it came, which was sorted in every sample.
+        // A value may contain "&" and "=", which parsing would garble. So first check the signature of the reply as it
+        // came, whose fields were sorted in every sample that we have seen. If that fails, parse and sort.
         int end = reply.lastIndexOf(SIGNATURE);
         if (end >= 0) {
             String asItCame = reply.substring(0, end);
@@ -59,7 +60,10 @@ final class EcPayForm {
         return checkMacValue(fields, hashKey, hashIv).equals(given) ? text(fields) : null;
     }
 
-    /** Empty if the text is no form or repeats a field. Values are not decoded, because ECPay does not always encode them. */
+    /**
+     * Parses form text; empty if it is malformed or repeats a field. Values are not decoded, because ECPay does not
+     * always encode them.
+     */
     static Map<String, String> fields(String text) {
         Map<String, String> fields = new HashMap<>();
         for (String part : text.strip().split("&", -1)) {

@@ -22,13 +22,16 @@ final class EcPayGateway extends HttpGateway {
 
     private static final int MOST_REMEMBERED = 10_000;
 
-    /** The JSON call may be closed to this merchant, or a proxy may know only the form API. Waiting would change neither. */
+    /**
+     * HTTP statuses which mean that ECPay's JSON API is closed to this merchant, or unknown to a proxy. A retry would
+     * change neither.
+     */
     private static final Set<Integer> NOT_OFFERED = Set.of(400, 401, 404, 405);
 
     private static final String UNCONFIRMED = "ECPay does not say whether the payment's gwsr belongs to its"
             + " MerchantTradeNo; send the refund only if ECPay's dashboard shows both on one order";
 
-    /** A trade's numbers never change, and ECPay locks out those who call too often. */
+    /** Payments whose three numbers ECPay has confirmed. They never change, and ECPay locks out frequent callers. */
     private final Set<EcPayTrade> confirmed = ConcurrentHashMap.newKeySet();
 
     EcPayGateway(ProviderSettings settings) {
@@ -90,8 +93,9 @@ final class EcPayGateway extends HttpGateway {
     }
 
     /**
-     * With another payment's gwsr we would read one payment and refund another, so a lost reply would look unpaid. Returns false if ECPay
-     * names no gwsr for the order, and throws if it names another or does not answer.
+     * Checks that the trade's gwsr, by which we read a payment, belongs to the order that we refund. Otherwise we would
+     * watch the wrong payment, and a paid refund would look unpaid after a lost reply. Returns false if ECPay names no
+     * gwsr for the order, and throws if it names another or does not answer.
      */
     private boolean confirm(EcPayTrade trade, Money registered) throws UnreadPaymentException {
         Map<String, String> fields = Map.of(

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Checks a trade against ECPay's record of its order. */
+/** Checks that a payment's three registered numbers match ECPay's record of the shop's order. */
 final class EcPayOrder {
 
     private static final String UNKNOWN_ORDER = "10200047";
@@ -22,14 +22,15 @@ final class EcPayOrder {
     private EcPayOrder() {}
 
     /**
-     * The record's gwsr, which is empty unless the order was made with {@code NeedExtraPaidInfo=Y}. Throws if the record contradicts the
-     * registration. {@code signed}: the reply's fields in the order of their names.
+     * The gwsr (the card authorisation's number) in the order's record. It is empty unless the order was made with
+     * {@code NeedExtraPaidInfo=Y}. Throws if the record contradicts the registration. {@code signed} is the reply's
+     * form text, sorted by field name.
      */
     static String gwsr(String merchantId, EcPayTrade trade, Money registered, String signed)
             throws UnreadPaymentException {
-        // A customer may have written the ItemName or a CustomField, and either can imitate any field.
-        // But the real gwsr comes before the last ItemName, and the other numbers after the last MerchantID.
-        // A second gwsr is a doubt.
+        // ECPay does not encode ItemName and the CustomFields, so a customer could write "&gwsr=1" into them. The
+        // fields are sorted: the real gwsr comes before the last ItemName, and the other numbers after the last
+        // MerchantID. If two gwsr come before the ItemName, the reply counts as unreadable.
         int item = signed.lastIndexOf("&ItemName=");
         int merchant = signed.lastIndexOf("&MerchantID=");
         require(item >= 0 && merchant > item);

@@ -30,15 +30,16 @@ final class EcPayPayment {
         ON_ITS_WAY,
         SETTLED,
         BEING_CANCELLED,
-        /** The row was taken back. If it was the capture, the payment is still authorised. */
+        /** The row's operation was withdrawn. If that was the capture, the payment is still authorised. */
         WITHDRAWN,
         ENDED
     }
 
-    /** The bank is taking the money back, or has taken it. */
+    /** ECPay's statuses for "the bank is taking the money back" and "the bank has taken it back". */
     private static final Set<String> CHARGEBACK = Set.of("銀行追回中", "銀行已追回");
 
-    // The words for a failed batch and "unclear" are left out: they do not say where the money is.
+    // ECPay's statuses for a failed batch and for "unclear" are left out on purpose. They do not say where the money
+    // is, so such a payment counts as unreadable.
     private static final Map<String, State> STATES = Map.of(
             "已授權", State.AUTHORISED,
             "要關帳", State.ON_ITS_WAY,
@@ -51,7 +52,7 @@ final class EcPayPayment {
             "未授權", State.ENDED,
             "銀行拒絕", State.ENDED);
 
-    /** {@code minor} is above zero for a refund too. */
+    /** A row of {@code close_data}. {@code minor} has no sign, so it is positive for a refund too. */
     private record Row(String word, State state, long minor) {
 
         boolean isSettled() {
@@ -65,7 +66,7 @@ final class EcPayPayment {
 
     private EcPayPayment() {}
 
-    /** {@code payment}: the reply's {@code RtnValue}. */
+    /** Reads the {@code RtnValue} object of ECPay's reply. */
     static PaymentRead.Shown shown(EcPayTrade trade, Json payment) throws UnreadPaymentException {
         require(payment.scalar("TradeID").replaceFirst("^0+", "").equals(trade.gwsr()));
         Money authorised = required(WholeDollars.parse(payment.scalar("amount")));
@@ -84,7 +85,7 @@ final class EcPayPayment {
                 .mapToLong(Row::minor)
                 .sum();
         require(amount > 0 && amount <= authorised.minor() && refunded <= amount);
-        // Cancelled as a whole, and yet captured and not refunded.
+        // A payment that is cancelled as a whole, yet captured and not fully refunded, contradicts itself.
         require(overall != State.ENDED || capture != Capture.DONE || refunded == amount);
         String evidence = "{\"TradeID\":\"%s\",\"amount\":%s,\"status\":\"%s\",\"captures\":%s,\"refunds\":%s}"
                 .formatted(
@@ -132,7 +133,7 @@ final class EcPayPayment {
         };
     }
 
-    /** Dollars by state, which stays short however many rows there are. */
+    /** The rows' dollars summed by status, as JSON evidence that stays short however many rows there are. */
     private static String sums(List<Row> rows) {
         Map<String, Long> minor = new TreeMap<>();
         rows.forEach(row -> minor.merge(row.word(), row.minor(), Long::sum));

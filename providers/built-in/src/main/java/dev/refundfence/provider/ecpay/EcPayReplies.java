@@ -34,7 +34,7 @@ final class EcPayReplies {
     private static final String WRONG_CHECK_MAC_VALUE = "10200073";
     private static final Unknown UNREADABLE = new Unknown("unreadable_answer");
 
-    /** The one part of {@code RtnMsg} that is no free text. */
+    /** A code such as {@code error_amount_R} in {@code RtnMsg}, which is otherwise free text. */
     private static final Pattern CAUSE = Pattern.compile("error_[A-Za-z_]{1,30}");
 
     private EcPayReplies() {}
@@ -43,7 +43,8 @@ final class EcPayReplies {
         return ProviderResult.of(http, reply -> {
             if (reply.status() != 200) {
                 String word = "http_" + reply.status();
-                // A 403 has nothing of ECPay's in it, so a proxy may have written it after the refund was made.
+                // A 403 is ECPay's lock-out, but has no content that proves it. A proxy may have written it after the
+                // refund was made, so the outcome is unknown.
                 return new ProviderResult(
                         new Unknown(word),
                         new Reply(word, null, "{}"),
@@ -81,7 +82,8 @@ final class EcPayReplies {
     /** The signed fields of ECPay's record of an order, in the order of their names. */
     static String signedOrder(ProviderSettings settings, HttpResult http) throws UnreadPaymentException {
         String text = UnreadPaymentException.body(http, EcPayReplies::lockOut);
-        // Otherwise an item's name could imitate the refusal, and pause every send.
+        // A reply with an ItemName is no refusal. A customer could write the refusal's code into that field, and so
+        // pause every send.
         if (!text.contains("ItemName=")
                 && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))) {
             throw new UnreadPaymentException(new NotSent(StopReason.CREDENTIALS_REFUSED));
@@ -102,7 +104,8 @@ final class EcPayReplies {
         return switch (code) {
             case "1" ->
                 order.isEmpty() || number.isEmpty() ? UNREADABLE : new Pending(null, "queued for ECPay's next batch");
-            // The code itself says only that an update has failed, and not how far it came.
+            // This code says only that an update has failed, and not whether money moved. Only the cause error_amount_R
+            // makes it a refusal.
             case "10000002" ->
                 cause(fields).equals("error_amount_R")
                         ? new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false)

@@ -1,4 +1,4 @@
-/** ECPay's card payments as a provider, by the rules whose sources its README gives. */
+/** The adapter for ECPay's card payments. {@code docs/providers/ecpay.md} gives the sources of its rules. */
 @NullMarked
 package dev.refundfence.provider.ecpay;
 

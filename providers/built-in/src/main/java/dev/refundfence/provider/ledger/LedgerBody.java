@@ -57,7 +57,7 @@ record LedgerBody(Json json, String text) {
         }
     }
 
-    /** The code of a problem; empty if there is none. */
+    /** The {@code code} of an error body; empty if there is none. */
     String code() {
         return Bounded.code(string("code"));
     }
@@ -160,7 +160,7 @@ record LedgerBody(Json json, String text) {
             return new Money(amountMinor, currency);
         }
 
-        /** Our key is the entry's id. */
+        /** This entry as a refund. Its {@code tx_id} is both the provider's refund id and our key. */
         ShownRefund shown(ReportedRefund.Status state, String reason) {
             Money requested = Money.isCurrency(currency) ? amount() : null;
             return new ShownRefund(txId, txId, accountId + "/" + refTx, requested, state, reason);

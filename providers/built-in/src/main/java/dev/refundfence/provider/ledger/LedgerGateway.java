@@ -45,7 +45,8 @@ public final class LedgerGateway extends HttpGateway {
 
     @Override
     public void requirePaymentId(String providerPaymentId) {
-        // A refund of an unknown debit leaves a tombstone under its key, which would block the refund of that key.
+        // If the debit is unknown, the ledger stores a cancelled entry under the debit's id. An id in the form of our
+        // keys could thus block the refund that has that key.
         if (LedgerPayment.of(providerPaymentId).debitTx().matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}")) {
             throw new IllegalArgumentException(
                     "provider_payment_id must name a debit; this has the form of a refund's key");
@@ -56,7 +57,7 @@ public final class LedgerGateway extends HttpGateway {
     @Override
     public String render(CallOrder order) {
         LedgerPayment payment = LedgerPayment.of(order.providerPaymentId());
-        // Fields keep their insertion order, so the same order gives the same bytes.
+        // Fields keep their insertion order, so the same refund gives the same bytes.
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("ref_tx", payment.debitTx())

@@ -61,7 +61,8 @@ final class LedgerReplies {
             "account_mismatch",
             "currency_mismatch");
 
-    // Excludes replayed_request, see ofRejected.
+    // Codes with which the ledger rejects a request before processing it. replayed_request is not among them, because
+    // it means that a copy of the request was accepted.
     private static final Set<String> REJECTED_UNPROCESSED =
             Set.of("signature_missing", "signature_invalid", "signature_expired", "rate_limited");
 
@@ -132,7 +133,7 @@ final class LedgerReplies {
         LedgerBody body = LedgerBody.of(reply.body());
         return switch (reply.status()) {
             case 200 -> {
-                // Debits and refunds share one range of ids.
+                // Debits and refunds share one range of ids, so the entry may be a debit.
                 LedgerEntry entry = body.entry();
                 yield entry != null && entry.txId().equals(id) && !entry.op().equals("REFUND")
                         ? new ProviderResult(new NotFound("as a refund"), null)
@@ -189,7 +190,8 @@ final class LedgerReplies {
     private ProviderResult read(HttpResult http) {
         return ProviderResult.of(http, reply -> {
             LedgerBody body = LedgerBody.of(reply.body());
-            // The refusal does not say how much has left, and the debit may have taken nothing. Its list will tell.
+            // The refusal does not say how much was refunded, and the debit may have taken nothing. A hint of zero only
+            // makes us list the debit's refunds.
             PaymentHint hint = SAY_MONEY_LEFT.contains(body.string("status"))
                     ? new PaymentHint(List.of(), new Money(0, order.amount().currency()))
                     : null;

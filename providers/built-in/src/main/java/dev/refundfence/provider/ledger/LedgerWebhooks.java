@@ -19,12 +19,12 @@ import java.util.Map;
  */
 final class LedgerWebhooks implements WebhookReader {
 
-    /** Two during a rotation. */
+    /** The most secrets that are accepted: the old and the new one during a rotation. */
     private static final int MAX_SECRETS = 2;
 
     private static final String ID = "webhook-id";
 
-    /** The library's own limit, which it does not export. */
+    /** The clock difference that the Standard Webhooks library tolerates. It does not export that value. */
     private static final long TOLERANCE_SECONDS = 300;
 
     private final List<Webhook> verifiers;

@@ -19,7 +19,7 @@ import java.util.UUID;
 /** LINE Pay's adapter, for version 4 of its Online API. Thread-safe. */
 final class LinePayGateway extends HttpGateway {
 
-    /** A payment comes with all its products and refunds. */
+    /** Large, because LINE Pay's reply about a payment lists all its products and refunds. */
     private static final int MAX_BODY_BYTES = 1024 * 1024;
 
     private static final String PAYMENTS = "/v4/payments";
@@ -78,7 +78,7 @@ final class LinePayGateway extends HttpGateway {
         return LinePayPayment.read(id, Json.of(body));
     }
 
-    /** {@code content}: the body of a POST, or the query of a GET. */
+    /** The value of {@code X-LINE-Authorization}. {@code content} is the body of a POST, or the query of a GET. */
     static String signature(String secret, String path, String content, String nonce) {
         byte[] signed = (secret + path + content + nonce).getBytes(UTF_8);
         return Base64.getEncoder().encodeToString(Hmac.of(secret.getBytes(UTF_8), signed));

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** Reads LINE Pay's details of one payment. Amounts are minor units. */
 final class LinePayPayment {
 
-    /** As many as fit a total's evidence. */
+    /** As many refunds as fit into the 1,000 characters of a {@link RefundedTotal}'s evidence. */
     private static final int REFUNDS_IN_EVIDENCE = 15;
 
     private LinePayPayment() {}
@@ -46,7 +46,7 @@ final class LinePayPayment {
         require(found.size() == 1);
         Json payment = found.getFirst();
         require(payment.scalar("transactionId").equals(id));
-        // A refund is described like a payment, with a positive amount.
+        // LINE Pay describes a refund like a payment, with a positive amount. Only originalTransactionId gives it away.
         if (LinePayReplies.isTransactionId(payment.scalar("originalTransactionId"))) {
             throw new UnreadPaymentException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND, "at LINE Pay this is the id of a refund, not of a payment", null));
@@ -62,7 +62,10 @@ final class LinePayPayment {
         return payment;
     }
 
-    /** A customer may pay one part by card and another with points. Some replies have only the order's packages. */
+    /**
+     * The payment's amount: the sum of {@code payInfo}, whose parts may be a card and points. Some replies lack that,
+     * and have only the order's {@code packages}.
+     */
     private static long paid(Json payment) throws UnreadPaymentException {
         long paid = 0;
         for (Json part : required(payment.items(payment.has("payInfo") ? "payInfo" : "packages"))) {
@@ -74,7 +77,7 @@ final class LinePayPayment {
 
     private static Map<String, Long> refunds(Json payment) throws UnreadPaymentException {
         Map<String, Long> refunds = new HashMap<>();
-        // The list is absent without refunds. Null is not documented, and is no proof of that.
+        // A payment without refunds has no refundList. A null list is not documented, so it counts as unreadable.
         require(!payment.isNull("refundList"));
         if (payment.has("refundList")) {
             for (Json refund : required(payment.items("refundList"))) {
@@ -90,7 +93,8 @@ final class LinePayPayment {
     }
 
     private static Capture capture(Json payment, boolean hasRefunds) throws UnreadPaymentException {
-        // Several of LINE Pay's samples have no status. If such a payment is not captured, its refund is refused.
+        // Several of LINE Pay's samples have no payStatus. Such a payment counts as captured; if it is not, we expect
+        // LINE Pay to refuse the refund.
         if (!payment.has("payStatus") && (hasRefunds || payment.has("transactionType"))) {
             return Capture.DONE;
         }
@@ -102,7 +106,7 @@ final class LinePayPayment {
         };
     }
 
-    // An id begins with its date, so the highest are the newest.
+    // The evidence lists only the newest refunds. A refund's id begins with its date, so those have the highest ids.
     private static String evidence(Json payment, long paid, long refunded, Map<String, Long> refunds) {
         String newest = refunds.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByKey().reversed())

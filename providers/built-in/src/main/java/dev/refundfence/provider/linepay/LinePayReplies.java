@@ -13,7 +13,10 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.util.regex.Pattern;
 
-/** Maps LINE Pay's return codes to outcomes. It always answers with status 200, so any other status is somebody else's. */
+/**
+ * Maps LINE Pay's return codes to outcomes. LINE Pay always answers with HTTP status 200, so a reply with another
+ * status comes from somebody else, such as a proxy.
+ */
 final class LinePayReplies {
 
     static final String SUCCESS = "0000";
@@ -61,7 +64,7 @@ final class LinePayReplies {
                 : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
     }
 
-    // The reply names no amount, so only the payment's list can prove the refund.
+    // The reply names no amount, so the refund is pending until the payment lists it with our amount.
     private static ProviderOutcome accepted(Json body) {
         String id = body.scalar("info", "refundTransactionId");
         return isTransactionId(id)
@@ -73,7 +76,8 @@ final class LinePayReplies {
         return switch (code) {
             case "1124", "1150", "1155", "1163" -> new Declined(code);
             case "1101", "1102", "1105" -> new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
-            // A new read may explain these: too little left, already refunded, or the payment's state.
+            // Too little is left, it is already refunded, or the payment's state forbids it. A new read of the payment
+            // may explain which money has left.
             case "1164", "1165", "1179" -> new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
             case "2042" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
             case "1104", "1106" -> new NotSent(StopReason.CREDENTIALS_REFUSED);

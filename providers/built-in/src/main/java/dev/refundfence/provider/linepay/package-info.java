@@ -1,4 +1,4 @@
-/** LINE Pay as a provider, by the rules whose sources its README gives. */
+/** The adapter for LINE Pay. {@code docs/providers/linepay.md} gives the sources of its rules. */
 @NullMarked
 package dev.refundfence.provider.linepay;
 

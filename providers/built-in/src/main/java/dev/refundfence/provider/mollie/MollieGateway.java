@@ -103,13 +103,13 @@ final class MollieGateway extends HttpGateway {
                     error -> MollieReplies.toLookUp(order, error));
         }
         String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
-        // An operator may have typed it.
+        // Validate the id before it goes into a URL, because an operator may have typed it.
         return MollieRefund.ID.matcher(id).matches()
                 ? MollieReplies.toLookUpById(order, get(payment + "/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
-    // A refund is read only below its payment, but the account's list can begin at any id.
+    // Mollie reads a single refund only under its payment. But the account's list of refunds can begin at any id.
     @Override
     public ProviderResult find(String providerRefundId) {
         return MollieRefund.ID.matcher(providerRefundId).matches()
@@ -161,17 +161,18 @@ final class MollieGateway extends HttpGateway {
                 require(listed >= chargedBack);
             }
             total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
-            // The list is read whatever the total says, which may leave out a refund that is only queued.
+            // The refunds are listed even if amountRefunded is zero, because that total may leave out a queued refund.
             boolean complete = listRefunds(path, refunds);
             if (refunded.minor() > 0) {
-                // A refund that is newer than the total could make up for one that the list lacks. A later total has
-                // both.
+                // Read the total again. A refund made after the first total could hide one of the same amount that the
+                // list still lacks, but the later total includes both.
                 Money later = optional(fetch(path), "amountRefunded", captured);
                 refunded = later.minor() > refunded.minor() ? later : refunded;
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
             Refunds judged = Refunds.of(query, refunds, refunded.minor());
-            // Mollie itself refuses a send that exceeds what remains, but nothing would stop a transfer.
+            // A query without a key precedes a bank transfer. Mollie itself refuses a refund that exceeds
+            // amountRemaining, but nothing else would stop such a transfer.
             boolean stopsTransfer = query.key() == null
                     && remainsTooLittle(payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
             Refunds verdict =
@@ -183,7 +184,7 @@ final class MollieGateway extends HttpGateway {
         return new PaymentResult(read, refunds, disputes);
     }
 
-    /** Whether {@code amountRemaining} does not cover that amount, although Mollie's other totals leave more. */
+    /** Whether {@code amountRemaining} is below {@code amount}, although Mollie's other totals leave more than it. */
     private static boolean remainsTooLittle(Json payment, Money amount, long leftMinor) {
         Money remaining = MollieRefund.amount(payment, "amountRemaining");
         return remaining != null && remaining.minor() < Math.min(amount.minor(), leftMinor);
@@ -213,7 +214,7 @@ final class MollieGateway extends HttpGateway {
         require(MollieRefund.isLast(page));
     }
 
-    /** Returns whether the list was read to its end. */
+    /** Adds the payment's refunds to {@code refunds}, and returns whether the list was read to its end. */
     private boolean listRefunds(String payment, List<ProviderEvent> refunds) throws UnreadPaymentException {
         Optional<String> from = Optional.empty();
         for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {

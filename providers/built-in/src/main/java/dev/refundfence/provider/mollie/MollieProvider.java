@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /** Mollie as a provider. {@code docs/providers/mollie.md} describes its settings. */
 public final class MollieProvider extends BuiltInProvider {
 
-    // The key is kept for an hour, which is less than a request may be in flight, so nothing is ever resent.
+    // Mollie keeps an idempotency key for an hour, and a request may be in flight that long. So no resend is safe.
     private static final ProviderContract CONTRACT = ProviderContract.SILENT
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(1), Resend.REPLAYS_ACCEPTED))
             .with(new LookupPromise(
@@ -36,7 +36,7 @@ public final class MollieProvider extends BuiltInProvider {
                     Duration.ofDays(30),
                     Duration.ofDays(1)))
             .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 2))
-            // Some accounts may refund more than was paid, so only our own read protects the payment.
+            // Some Mollie accounts may refund more than was paid, so we read the payment before each send.
             .with(new Terms(false, true, Map.of(), true));
 
     private static final Pattern KEY = Pattern.compile("(live|test)_[A-Za-z0-9]{10,250}");

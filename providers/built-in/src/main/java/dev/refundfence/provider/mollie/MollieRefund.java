@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
  * A refund in a reply or an event of Mollie's.
  *
  * @param madeAt null if unknown
- * @param evidence its fields without the description and the shop's metadata, which may be personal
+ * @param evidence the fields to store, without the description and the metadata, which may hold personal data
  */
 record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence) {
 
-    /** Where a refund's metadata has our key. */
+    /** The field of a refund's metadata that holds our key. */
     static final String KEY = "provider_key";
 
     /** The most entries that Mollie puts on a page, which is what we ask for. */
     static final int PAGE_SIZE = 250;
 
-    /** Ids are used in addresses, and must fit their columns. */
+    /** The form of a refund id, which must be safe in a URL and fit its column. */
     static final Pattern ID = Pattern.compile("re_[A-Za-z0-9_]{1,250}");
 
     static final Pattern PAYMENT_ID = Pattern.compile("tr_[A-Za-z0-9_]{1,250}");
@@ -77,13 +77,16 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
         return refunds.size() == items.size() ? refunds : null;
     }
 
-    /** A list below a payment may leave the link {@code next} out. Then a page that is not full is the last. */
+    /** Whether this is a list's last page: its link {@code next} is null, or is missing and the page is not full. */
     static boolean isLast(Json page) {
         Long count = page.number("count");
         return page.isNull("_links", "next") || (!page.has("_links", "next") && count != null && count < PAGE_SIZE);
     }
 
-    /** The id with which the next page begins. Only that is taken from the link, so that no reply can send our key elsewhere. */
+    /**
+     * The id with which the next page begins. The link itself is not followed, so that no reply can make us send our
+     * API key to another host.
+     */
     static Optional<String> next(Json page) {
         Matcher from = Pattern.compile("[?&]from=(" + ID + ")(&|$)").matcher(page.string("_links", "next", "href"));
         return from.find() ? Optional.of(from.group(1)) : Optional.empty();

@@ -85,14 +85,17 @@ final class MollieReplies {
         });
     }
 
-    /** A cancelled refund used to give a 404, but so does a key of another profile, so that is no failure. */
+    /**
+     * A 404 is "not found" and not a failure. A cancelled refund used to give a 404, but so does an API key of another
+     * profile.
+     */
     static ProviderResult toLookUpById(CallOrder order, HttpResult http) {
         return http instanceof Replied reply && ownStatus(reply) == 404
                 ? error(new NotFound("by its id"), reply, null)
                 : toLookUp(order, http);
     }
 
-    /** Interprets the account's list from that refund on. */
+    /** Interprets a page of the account's refunds that was requested to begin with this id. */
     static ProviderResult toFind(String id, HttpResult http) {
         return ProviderResult.of(http, reply -> {
             List<MollieRefund> page = reply.status() == 200 ? MollieRefund.onPage(Json.of(reply.body())) : null;
@@ -127,7 +130,7 @@ final class MollieReplies {
                         MollieRefund.next(body));
     }
 
-    /** What an error says for certain to a read of a payment; else null. */
+    /** Why a payment cannot be read, if the error is Mollie's own and known; else null. */
     static @Nullable NotSent toRead(Replied reply) {
         return ownStatus(reply) == 404
                 ? new NotSent(
@@ -155,8 +158,8 @@ final class MollieReplies {
     /** The status of an error that Mollie itself has written; else zero. A proxy may forward a request and then reject the reply. */
     private static int ownStatus(Replied reply) {
         Json body = Json.of(reply.body());
-        // Other servers write problems with these three fields too (RFC 9457), but not as HAL, or with a link to
-        // Mollie.
+        // Any server's error may have status, title and detail (RFC 9457). Only Mollie's also has the HAL content type
+        // or a link to Mollie's documentation.
         boolean isMollies = reply.headers().getOrDefault("content-type", "").startsWith("application/hal+json")
                 || body.string("_links", "documentation", "href").startsWith("https://docs.mollie.com/");
         return isMollies

@@ -24,7 +24,7 @@ final class MollieWebhooks implements WebhookReader {
     private final String mode;
     private final List<byte[]> secrets;
 
-    /** {@code mode}: {@code live} or {@code test}; events of the other are ignored. */
+    /** {@code mode} is {@code live} or {@code test}. Events of the other mode are ignored. */
     MollieWebhooks(String mode, List<String> secrets) {
         if (secrets.stream().anyMatch(secret -> secret.length() < SHORTEST_SECRET)) {
             throw new IllegalArgumentException(
@@ -40,8 +40,8 @@ final class MollieWebhooks implements WebhookReader {
     public WebhookMessage read(Map<String, List<String>> headers, byte[] body) {
         String text = new String(body, StandardCharsets.UTF_8);
         List<String> signatures = headers.getOrDefault("x-mollie-signature", List.of());
-        // A classic webhook names only a payment, which is read before every send. If we refused the webhook, Mollie
-        // would repeat it for a day.
+        // A classic webhook names only a payment, and we read that before every send anyway. If we refused the webhook,
+        // Mollie would repeat it for a day.
         if (signatures.isEmpty() && text.startsWith("id=")) {
             return new Ignored("it is a classic webhook, which has no signature: point the payments' webhookUrl at your"
                     + " shop, and create a next-gen webhook for this address");
@@ -60,7 +60,7 @@ final class MollieWebhooks implements WebhookReader {
                 : new Forged("its signature matches none of webhook-secrets: set that to the webhook's secret");
     }
 
-    /** Mollie documents only 200 as an acknowledgement. */
+    /** An empty text makes us answer 200 instead of 204. Mollie documents only 200 as an acknowledgement. */
     @Override
     public String acknowledgement() {
         return "";

@@ -1,4 +1,4 @@
-/** Mollie as a provider, by the rules whose sources its README gives. */
+/** The adapter for Mollie. {@code docs/providers/mollie.md} gives the sources of its rules. */
 @NullMarked
 package dev.refundfence.provider.mollie;
 

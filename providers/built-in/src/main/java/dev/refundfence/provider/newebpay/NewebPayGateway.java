@@ -14,7 +14,7 @@ import java.time.Instant;
 /** NewebPay's adapter, for its card calls. It only refunds, and never voids or captures. Thread-safe. */
 final class NewebPayGateway extends HttpGateway {
 
-    /** How the id of a composite shop begins, whose payments are found only with another parameter. */
+    /** The prefix of a composite shop's merchant id. Its payments are found only with {@code Gateway=Composite}. */
     private static final String COMPOSITE = "MS5";
 
     private final NewebPayKeys keys;
@@ -37,7 +37,7 @@ final class NewebPayGateway extends HttpGateway {
     @Override
     public String render(CallOrder order) {
         NewebPayTrade trade = trade(order.providerPaymentId());
-        // CloseType 1 would capture.
+        // CloseType 2 refunds. CloseType 1 would capture the payment.
         return "Amt=%s&MerchantOrderNo=%s&TradeNo=%s&IndexType=1&CloseType=2"
                 .formatted(WholeDollars.of(order.amount()), trade.orderNo(), trade.tradeNo());
     }

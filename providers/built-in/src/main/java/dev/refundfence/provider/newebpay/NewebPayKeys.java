@@ -10,7 +10,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A shop's HashKey and HashIV, and all that is done with them. It is no record, so that it never prints them. Immutable. */
+/** Encrypts and signs with a merchant's HashKey and HashIV. It is no record, whose text would show them. Immutable. */
 final class NewebPayKeys {
 
     private final String key;

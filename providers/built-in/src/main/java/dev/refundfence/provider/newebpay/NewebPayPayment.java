@@ -34,7 +34,7 @@ final class NewebPayPayment {
 
     private NewebPayPayment() {}
 
-    /** {@code result}: the reply's {@code Result}. */
+    /** Reads the {@code Result} object of NewebPay's reply. */
     static PaymentRead.Shown shown(NewebPayTrade trade, NewebPayKeys keys, Json result) throws UnreadPaymentException {
         Money amount = required(WholeDollars.parse(result.scalar("Amt")));
         require(amount.minor() > 0 && trade.isNamedIn(result));
@@ -71,7 +71,8 @@ final class NewebPayPayment {
         }
         Money left = required(WholeDollars.parse(result.scalar("BackBalance")));
         long refunded = amount.minor() - left.minor();
-        // It is not known when the balance falls during a refund. Before and after one, it must agree with the state.
+        // BackBalance must agree with BackStatus before and after a refund. While the refund is on its way, any balance
+        // is accepted, because we do not know at which point it falls.
         boolean agrees = switch (refunding) {
             case NONE -> refunded == 0;
             case ON_ITS_WAY -> refunded >= 0;

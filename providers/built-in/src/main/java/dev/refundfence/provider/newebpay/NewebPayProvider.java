@@ -28,7 +28,8 @@ public final class NewebPayProvider extends BuiltInProvider {
 
     // The terms come first, because a look-up by difference is refused unless the payment is read.
     private static final ProviderContract CONTRACT = ProviderContract.SILENT
-            // A payment has one state for all its refunds, and what that shows during a second one is not known.
+            // No partial refunds: a payment has one BackStatus for all its refunds, and we do not know what that shows
+            // during a second one.
             .with(new Terms(false, false, WholeDollars.EXPONENTS, true))
             .with(new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 1))
             .with(new TimeLimits(

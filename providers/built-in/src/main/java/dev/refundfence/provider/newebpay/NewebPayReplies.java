@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Maps NewebPay's replies to outcomes. The README says what each code means. */
+/** Maps NewebPay's replies to outcomes. {@code docs/providers/newebpay.md} says what each code means. */
 final class NewebPayReplies {
 
     private static final String SUCCESS = "SUCCESS";
@@ -90,7 +90,8 @@ final class NewebPayReplies {
         return switch (code) {
             case "TRA10021", "TRA20002", "TRA10029", "TRA10050", "TRA10058", "TRA10675" -> new Declined(code);
             case "TRA20028" -> new Declined(code, ReviewReason.INSUFFICIENT_BALANCE, false);
-            // A new read may explain these: the payment's state, another refund, or too little left.
+            // The payment's state forbids it, another refund exists, or too little is left. A new read of the payment
+            // may explain the refusal.
             case "TRA10035",
                     "TRA10047",
                     "TRA10048",

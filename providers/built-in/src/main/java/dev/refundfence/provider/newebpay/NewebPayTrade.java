@@ -4,7 +4,7 @@ import dev.refundfence.provider.Json;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A payment of one shop. No part needs encoding in a form. */
+/** The numbers that identify a payment at NewebPay. None of them needs encoding in a form. */
 record NewebPayTrade(String merchantId, String orderNo, String tradeNo) {
 
     private static final Pattern ID = Pattern.compile("(\\w{1,30})/([A-Za-z0-9]{1,20})");
@@ -26,7 +26,7 @@ record NewebPayTrade(String merchantId, String orderNo, String tradeNo) {
                 && !isContradictedBy(result);
     }
 
-    /** Whether it names another shop or payment. A refusal may name none. */
+    /** Whether a reply's {@code Result} names another merchant or payment. One that names none is no contradiction. */
     boolean isContradictedBy(Json result) {
         return differs(result.scalar("MerchantID"), merchantId)
                 || differs(result.scalar("MerchantOrderNo"), orderNo)

@@ -1,4 +1,4 @@
-/** NewebPay's card payments as a provider, by the rules whose sources its README gives. */
+/** The adapter for NewebPay's card payments. {@code docs/providers/newebpay.md} gives the sources of its rules. */
 @NullMarked
 package dev.refundfence.provider.newebpay;
 

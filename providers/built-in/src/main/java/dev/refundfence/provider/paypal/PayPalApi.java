@@ -25,7 +25,7 @@ final class PayPalApi {
     private final SingleAttemptHttpClient http;
     private final AtomicReference<@Nullable Token> token = new AtomicReference<>();
 
-    /** {@code renewAt}: by {@link System#nanoTime}. */
+    /** {@code renewAt} is a value of {@link System#nanoTime}. */
     private record Token(String value, long renewAt) {}
 
     PayPalApi(ProviderSettings settings, SingleAttemptHttpClient http) {
@@ -33,15 +33,15 @@ final class PayPalApi {
         this.http = http;
     }
 
-    /** A read, after a new token if one is due. If none can be had, the result is that of the request for it. */
+    /** Makes a GET request, after renewing the token if that is due. If the renewal fails, returns that failure. */
     HttpResult get(String path) {
         HttpResult failure = renewIfDue();
         return failure == null ? exchange(settings.request(path), "GET", "") : failure;
     }
 
     /**
-     * A send. It must leave at once, so it takes the token that the read before it has left. Without one it only fetches a token for the
-     * next try.
+     * Sends a refund. A send must leave without delay, so it uses the token that the preceding read of the payment has
+     * left. Without a token it is never sent, and one is only fetched for the next try.
      */
     HttpResult post(HttpRequest.Builder request, String body) {
         if (token.get() != null) {
@@ -52,7 +52,10 @@ final class PayPalApi {
                 : new HttpResult.NeverSent("no_access_token");
     }
 
-    /** Null if there is a token now. Threads that meet here each fetch one, which PayPal allows, so that none waits for another. */
+    /**
+     * Returns null if there is a usable token afterwards, and else the failure. Concurrent threads each fetch a token,
+     * which PayPal allows, so that none waits for another.
+     */
     @Nullable
     HttpResult renewIfDue() {
         Token held = token.get();
@@ -70,7 +73,8 @@ final class PayPalApi {
         if (!(result instanceof Replied reply)) {
             return result;
         }
-        // The status of this reply must not be taken for that of the request that needed the token.
+        // Only a rejection by PayPal is passed on. Another status would be mistaken for the reply to the request that
+        // needed the token.
         if (reply.status() != 200) {
             return PayPalReplies.rejection(reply) == null
                     ? new HttpResult.NeverSent("token_http_" + reply.status())

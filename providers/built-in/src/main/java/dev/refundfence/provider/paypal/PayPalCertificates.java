@@ -31,10 +31,10 @@ final class PayPalCertificates {
     private static final Pattern SUBJECT =
             Pattern.compile("(^|,)CN=messageverificationcerts(\\.sandbox)?\\.paypal\\.com(,|$)");
 
-    /** PayPal changes its certificate every year or two. */
+    /** The size of the cache. It is ample, because PayPal changes its certificate only every year or two. */
     private static final int MOST_KEPT = 16;
 
-    /** Anybody can name a certificate, and must not be able to make many requests wait. */
+    /** Limits concurrent fetches, because any forged webhook can name a new certificate and so cause one. */
     private static final int MOST_FETCHES = 4;
 
     private final ProviderSettings settings;

@@ -44,7 +44,8 @@ final class PayPalGateway extends HttpGateway {
         this.api = new PayPalApi(settings, http);
     }
 
-    // One spelling only: two ids of one capture would be two payments, each with its own balance.
+    // Only capital letters are accepted. Two spellings of one capture's id would be two payments, each of which could
+    // be refunded in full.
     @Override
     public void requirePaymentId(String providerPaymentId) {
         if (!providerPaymentId.matches("[A-Z0-9]{10,36}")) {
@@ -73,8 +74,8 @@ final class PayPalGateway extends HttpGateway {
         if (major.stripTrailingZeros().scale() > decimals) {
             throw new IllegalArgumentException("PayPal cannot express " + order.amount());
         }
-        // PayPal refuses a repeated invoice id. That guards against a double refund, but an order number alone would
-        // also stop the order's second partial refund.
+        // PayPal refuses a repeated invoice id, which guards against a double refund. The order number alone would also
+        // block that order's second partial refund, so the start of our key is appended.
         String key = order.providerKey().value();
         String invoiceId = labels.orderNumber().isEmpty()
                 ? key
@@ -93,7 +94,7 @@ final class PayPalGateway extends HttpGateway {
     public ProviderResult send(CallOrder order) {
         HttpRequest.Builder post = settings.request(capture(order.providerPaymentId()) + "/refund")
                 .header("PayPal-Request-Id", order.providerKey().value())
-                // Otherwise the reply has no amount.
+                // Without this header, PayPal's reply has no amount.
                 .header("Prefer", "return=representation");
         String body = storedRequest(order);
         return PayPalReplies.toSend(order, api.post(post, body));
@@ -105,7 +106,7 @@ final class PayPalGateway extends HttpGateway {
             return lookUpInOrder(order);
         }
         String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
-        // An operator may have typed it.
+        // Validate the id before it goes into a URL, because an operator may have typed it.
         return PayPalRefund.ID.matcher(id).matches()
                 ? PayPalReplies.toLookUp(order, api.get("/v2/payments/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
@@ -157,7 +158,10 @@ final class PayPalGateway extends HttpGateway {
                 : List.of("Subscribe a webhook of webhook-secrets to " + String.join(", ", missing) + ".");
     }
 
-    /** Only a capture's order lists its refunds. A subscription's capture has none, and PayPal forgets old orders. */
+    /**
+     * Looks our refund up in the PayPal order of its capture, because only an order lists refunds. That is not always
+     * possible: a subscription's capture has no order, and PayPal forgets old orders.
+     */
     private ProviderResult lookUpInOrder(CallOrder order) {
         Function<HttpResult, ProviderResult> onError = http -> ProviderResult.of(http, PayPalReplies::withoutRefund);
         HttpResult http = api.get(capture(order.providerPaymentId()));

@@ -34,10 +34,10 @@ final class PayPalPayment {
 
     static final String ORDERS = "/v2/checkout/orders/";
 
-    /** A payment with more is not read, because each takes a request. */
+    /** Each dispute takes a request, so the read of a payment with more disputes fails. */
     private static final int MOST_DISPUTES = 5;
 
-    /** With more refunds than this outside its order's list, a payment is unexplained, because each takes a request. */
+    /** Each known refund that the order does not list takes a request. With more, the payment counts as unexplained. */
     private static final int MOST_UNLISTED_REFUNDS = 20;
 
     private static final Set<String> UNPAID = Set.of("DECLINED", "FAILED");
@@ -67,13 +67,13 @@ final class PayPalPayment {
         return new PaymentResult(read, refunds, disputes);
     }
 
-    /** Null if the capture names no order, as one of a subscription. */
+    /** The path of the capture's order; null if it names none, as a subscription's capture does. */
     static @Nullable String orderPath(Json capture) {
         String id = capture.string("supplementary_data", "related_ids", "order_id");
         return PayPalRefund.ID.matcher(id).matches() ? ORDERS + id : null;
     }
 
-    /** {@code http}: the reply to the request for the capture with that id. */
+    /** Reads the payment from {@code http}, the reply to the request for the capture with that id. */
     static FoundPayment found(String id, HttpResult http) throws UnreadPaymentException {
         return new FoundPayment(id, captured(id, body(http, "capture")));
     }
@@ -96,7 +96,7 @@ final class PayPalPayment {
         return ids.getFirst();
     }
 
-    /** Zero if the capture has failed or is still pending. */
+    /** The captured amount; zero if the capture has failed or is still pending. */
     private static Money captured(String id, Json capture) throws UnreadPaymentException {
         require(capture.string("id").equals(id));
         Money amount = required(PayPalRefund.amount(capture, "amount"));
@@ -120,14 +120,14 @@ final class PayPalPayment {
             return new PaymentRead.Shown(amount, null, false, Refunds.EXPLAINED);
         }
         String status = capture.string("status");
-        // The capture itself has no refunded total.
+        // A capture shows no refunded total, so its status gives only a lower bound, in minor units.
         long least = switch (status) {
             case "PARTIALLY_REFUNDED" -> 1;
             case "REFUNDED" -> amount.minor();
             default -> 0;
         };
         List<String> ids = List.of(query.providerPaymentId());
-        // A total of zero counts as nothing, and only asks for another read.
+        // A partly refunded capture gives a hint of zero, which counts as no money and only asks for another read.
         seen = least == 0
                 ? null
                 : new PaymentHint(ids, status.equals("REFUNDED") ? amount : new Money(0, amount.currency()));
@@ -135,7 +135,8 @@ final class PayPalPayment {
         List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
         all.forEach(refund -> refunds.add(refund.report()));
         boolean foundAllKnown = addKnownRefunds(all);
-        // An order's list must explain the total by itself. But a failure is news, however it was found.
+        // If there is an order, its list alone must explain the total, so refunds that were fetched by id are not
+        // reported. The exception is a failed refund, which our records must learn of.
         all.stream()
                 .skip(listed == null ? 0 : listed.size())
                 .filter(refund -> listed == null || refund.shown().status() == Status.FAILED)
@@ -149,13 +150,14 @@ final class PayPalPayment {
             seen = new PaymentHint(ids, new Money(total, amount.currency()));
         }
         listDisputes();
-        // PayPal shows a capture as refunded after a chargeback too.
+        // PayPal shows a capture as refunded after a chargeback too, so disputed money is deducted from the total.
         long lost = disputes.stream()
                 .filter(dispute -> dispute.status() != Dispute.Status.WON)
                 .mapToLong(dispute ->
                         Objects.requireNonNullElse(dispute.amount(), amount).minor())
                 .sum();
-        // The status may stay as it was after a refund has failed, which only an order's list can show for certain.
+        // PARTIALLY_REFUNDED may remain after the only refund has failed. So that status is ignored if the order lists
+        // any refund.
         long byStatus = least == 1 && listed != null && !listed.isEmpty() ? 0 : least;
         Refunds verdict = Refunds.of(query, refunds, Math.max(byStatus, total) - lost);
         boolean mayLackARefund =
@@ -171,7 +173,7 @@ final class PayPalPayment {
                 verdict == Refunds.UNEXPLAINED ? seen : null);
     }
 
-    /** Null if there is no order, or it is gone or another application's. */
+    /** The capture's refunds in its order; null if there is no order, or PayPal does not show it to us. */
     private @Nullable List<PayPalRefund> inOrder(@Nullable String order) throws UnreadPaymentException {
         HttpResult http = order == null ? null : api.get(order);
         return http == null || PayPalReplies.isWithheld(http)
@@ -205,7 +207,7 @@ final class PayPalPayment {
 
     private void listDisputes() throws UnreadPaymentException {
         Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
-        // PayPal may leave an empty array out, but then there must be no other content, and no further page.
+        // PayPal may omit "items" if there are no disputes. The page must then have nothing but links and counts.
         require(page.has()
                 && (page.has("items")
                         || List.of("links", "total_items", "total_pages").containsAll(page.fields())));
@@ -217,7 +219,7 @@ final class PayPalPayment {
         for (Json item : items) {
             String id = item.string("dispute_id");
             require(PayPalRefund.ID.matcher(id).matches());
-            // The list has no outcome.
+            // The list does not show how a dispute ended, so each one is fetched.
             Json dispute = fetch("/v1/customer/disputes/" + id, "dispute");
             require(dispute.string("dispute_id").equals(id));
             add(id, dispute);
@@ -244,7 +246,8 @@ final class PayPalPayment {
             case "OPEN" -> Dispute.Status.OPEN;
             case "RESOLVED_SELLER_FAVOUR", "CANCELED_BY_BUYER", "DENIED" -> Dispute.Status.WON;
             case "RESOLVED_BUYER_FAVOUR", "ACCEPTED" -> {
-                // The merchant's own refund has ended it. That refund is the money, and must not count twice.
+                // The merchant's own refund has ended the dispute. The money counts as that refund, and must not count
+                // again as a lost dispute.
                 if (namesARefund && amount != null && listed >= amount.minor()) {
                     yield Dispute.Status.WON;
                 }
@@ -260,7 +263,10 @@ final class PayPalPayment {
                 null));
     }
 
-    /** It has ended, but nobody can tell whether the buyer got money that the books lack. It counts as none, and stops every send. */
+    /**
+     * For a dispute that has ended without showing whether the buyer got money that our records lack. It counts as no
+     * money, but makes the payment unexplained, which stops every send.
+     */
     private Dispute.Status unclear() {
         hasUnclearDispute = true;
         return Dispute.Status.WON;

@@ -29,14 +29,15 @@ public final class PayPalProvider extends BuiltInProvider {
 
     private static final URI LIVE = URI.create("https://api-m.paypal.com");
 
-    // PayPal's own documents give the key both 45 days and 6 hours. A look-up by list takes the token, the capture
-    // and the order.
+    // PayPal's documents give the key's life both as 45 days and as 6 hours, so we take the shorter. A look-up by list
+    // takes three requests: the token, the capture and the order.
     private static final ProviderContract CONTRACT = ProviderContract.SILENT
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(6), Resend.REPLAYS_ACCEPTED))
             .with(LookupPromise.by(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT))
             .with(ProviderContract.SILENT.timeLimits().withWebhooks(TimeLimits.DAILY))
             .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
-            // Only a read shows a dispute, because a webhook's body can be forged.
+            // The payment is read before each send, because only a read proves a dispute: a webhook's body can be
+            // forged.
             .with(new Terms(false, true, COARSER_THAN_ISO, true));
 
     public PayPalProvider() {

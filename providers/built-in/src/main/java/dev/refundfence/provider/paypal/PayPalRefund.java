@@ -21,22 +21,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund in a reply or a webhook of PayPal's. Webhooks may have the shape of version 1 of the API, whose fields have other names.
+ * A refund in a reply or a webhook of PayPal's. Webhooks may have the shape of version 1 of the API, whose fields have
+ * other names.
  *
- * @param total all that was refunded of the capture, at least up to and including this refund; null if PayPal does not say, or if this
- *     refund has failed
+ * @param total all that was refunded of the capture, at least up to and including this refund; null if PayPal does not
+ *     say, or if this refund has failed
  * @param madeAt null if unknown
- * @param evidence its fields without the note and the shop's own references, which may be personal
+ * @param evidence the fields to store, without the note and the merchant's references, which may hold personal data
  */
 record PayPalRefund(
         ShownRefund shown, @Nullable Money total, @Nullable Instant madeAt, String evidence) {
 
-    /** Ids are used in addresses, and must fit their columns. */
+    /** The form of PayPal's ids, which must be safe in a URL and fit their columns. */
     static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,255}");
 
     private static final Pattern CAPTURE_LINK = Pattern.compile(".*/payments/(?:captures?|sale)/(" + ID + ")");
 
-    /** Null unless it has an id, an exact amount and a capture. {@code capture}: the one to assume if it names none; else empty. */
+    /**
+     * Parses a refund; null unless it has an id, an exact amount and a capture. {@code capture} is assumed if the
+     * refund names none, and may be empty.
+     */
     static @Nullable PayPalRefund of(Json json, String capture) {
         boolean isVersion1 = json.has("amount", "total");
         Money amount = isVersion1 ? unsignedAmount(json.object("amount")) : amount(json, "amount");
@@ -46,7 +50,8 @@ record PayPalRefund(
                 || !ID.matcher(json.string("id")).matches()) {
             return null;
         }
-        // A refund that was made without these fields shows the payment's, so only a value of our form is a key.
+        // A refund that was made without these fields shows the payment's values in them. So only a UUID counts as our
+        // key.
         String key = Stream.of("custom_id", "invoice_id", "custom", "invoice_number")
                 .map(json::string)
                 .filter(ProviderKey::isUuid)
@@ -127,7 +132,7 @@ record PayPalRefund(
         return json.object(field).decimal("value", "currency_code");
     }
 
-    /** PayPal leaves out an empty array. */
+    /** The elements of an array; empty if it is missing, because PayPal omits empty arrays. */
     static List<Json> items(Json json, String... path) {
         return Objects.requireNonNullElse(json.items(path), List.of());
     }
@@ -136,22 +141,22 @@ record PayPalRefund(
         return Objects.requireNonNull(shown.id());
     }
 
-    /** As an entry in a read of its payment. It has no hint, because a hint asks for that very read. */
+    /** This refund as an entry in a read of its payment. It carries no hint, which would only ask for another read. */
     ProviderEvent report() {
         return shown.event(id(), evidence, madeAt);
     }
 
-    /** As the content of the webhook with that id. The time in a body that anybody can forge is left out. */
+    /** This refund as a webhook's event. Its time is left out, because the body of PayPal's webhooks can be forged. */
     ProviderEvent event(String eventId) {
         return withTotal(shown.event(eventId, evidence));
     }
 
-    /** As the answer to a look-up by its id. */
+    /** This refund as the answer to a look-up by its id. */
     ProviderEvent found() {
         return withTotal(report());
     }
 
-    /** As the reply to a send or a look-up of that order. */
+    /** This refund as the reply to a send or a look-up of our refund. */
     ProviderResult result(CallOrder order) {
         ProviderResult result = shown.result(order, evidence);
         return result.outcome().namedRefundId() == null

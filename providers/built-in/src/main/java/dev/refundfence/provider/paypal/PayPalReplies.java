@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Maps PayPal's replies to outcomes. An issue that is not listed here is {@code Unknown}. */
 final class PayPalReplies {
 
-    /** Final, and they say that money has left the payment. Our own lost request may be the cause. */
+    /** Final refusals which say that money has left the payment. Our own lost request may be the cause. */
     private static final Pattern MONEY_LEFT =
             Pattern.compile("CAPTURE_FULLY_REFUNDED|REFUND_AMOUNT_EXCEEDED|REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
 
@@ -37,13 +37,13 @@ final class PayPalReplies {
             + "|REFUND_AMOUNT_TOO_LOW|PAYER_ACCOUNT_LOCKED_OR_CLOSED|(REFUND_CAPTURE_)?CURRENCY_MISMATCH"
             + "|INVALID_CURRENCY_CODE|DECIMAL\\w+|CANNOT_BE_\\w+");
 
-    // About our account, our request or a state that passes. If they were final, one wrong setting would fail every
-    // refund.
+    // Refusals about our account, our request or a temporary state. If they were final, one wrong setting would fail
+    // every refund.
     private static final Pattern FIXABLE = Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
             + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
             + "|INVALID_RESOURCE_ID");
 
-    /** The customer may have the money from a dispute, or from a reversal of the capture. */
+    /** Refusals after which the customer may have the money anyway, from a dispute or a reversal of the capture. */
     private static final Pattern UNCLEAR =
             Pattern.compile("REFUND_NOT_ALLOWED|TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
 
@@ -52,7 +52,8 @@ final class PayPalReplies {
     static ProviderResult toSend(CallOrder order, HttpResult http) {
         if (http instanceof Replied reply && Set.of(400, 403, 404, 422).contains(reply.status())) {
             List<String> issues = issues(reply);
-            // One issue that is not understood, such as DUPLICATE_INVOICE_ID, may mean that our refund exists.
+            // The reply is a refusal only if we know every issue in it. An unknown one, such as DUPLICATE_INVOICE_ID,
+            // may mean that our refund exists.
             List<Declined> refusals = issues.stream()
                     .map(PayPalReplies::refusal)
                     .filter(Objects::nonNull)
@@ -68,7 +69,10 @@ final class PayPalReplies {
         return ProviderResult.of(http, reply -> accepted(order, reply));
     }
 
-    /** Amount and links are optional. The request has named the capture, and a look-up by the id shows the amount. */
+    /**
+     * Interprets a reply that is no known refusal. PayPal may omit the link to the capture, which is then the one in
+     * our request. It may omit the amount too, and the refund is then pending until a look-up shows it.
+     */
     private static ProviderResult accepted(CallOrder order, Replied reply) {
         PayPalRefund refund = refund(reply, order.providerPaymentId());
         if (refund != null) {
@@ -89,7 +93,8 @@ final class PayPalReplies {
 
     static ProviderResult toLookUp(CallOrder order, HttpResult http) {
         return ProviderResult.of(http, reply -> {
-            // An operator may have typed the id, so only our key can stand in for the link to the capture.
+            // A refund without a link to its capture is assumed to be of our payment only if it has our key. Its id
+            // does not prove that, because an operator may have typed it.
             boolean hasOurKey = Json.of(reply.body())
                     .string("custom_id")
                     .equals(order.providerKey().value());
@@ -108,22 +113,22 @@ final class PayPalReplies {
         });
     }
 
-    /** Whether PayPal itself says that it has no such thing, or does not show it to this application. */
+    /**
+     * Whether PayPal itself, and not a proxy, says that the resource does not exist or is closed to this application.
+     */
     static boolean isWithheld(HttpResult http) {
         return http instanceof Replied reply && (isMissing(reply) || isForbidden(reply));
     }
 
-    /** Whether PayPal itself says that it has no such thing. */
     private static boolean isMissing(Replied reply) {
         return reply.status() == 404 && Json.of(reply.body()).string("name").equals("RESOURCE_NOT_FOUND");
     }
 
-    /** Whether PayPal itself says that this application may not see it. */
     private static boolean isForbidden(Replied reply) {
         return reply.status() == 403 && Json.of(reply.body()).string("name").equals("NOT_AUTHORIZED");
     }
 
-    /** What an error says for certain to a read of a payment; else null. */
+    /** Why a payment cannot be read, if the error is PayPal's own and known; else null. */
     static @Nullable NotSent toRead(Replied reply, String resource) {
         if (resource.equals("disputes") && isForbidden(reply)) {
             return new NotSent(
@@ -139,7 +144,7 @@ final class PayPalReplies {
                 : rejection(reply);
     }
 
-    /** Null unless PayPal itself has turned the request away unread. */
+    /** Null unless PayPal itself has rejected the request before processing it, for its rate limit or credentials. */
     static @Nullable NotSent rejection(Replied reply) {
         Json body = Json.of(reply.body());
         if (reply.status() == 429 && body.string("name").equals("RATE_LIMIT_REACHED")) {
@@ -151,7 +156,7 @@ final class PayPalReplies {
         if (body.string("error").equals("invalid_client") || issues(reply).contains("INVALID_ACCOUNT_STATUS")) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }
-        // The next request fetches a new token, so sends are not paused.
+        // Only the token was refused, and the next request fetches a new one. So sends need not be paused.
         return body.string("error").equals("invalid_token")
                         || body.string("name").equals("AUTHENTICATION_FAILURE")
                 ? new NotSent("access_token_refused")

@@ -84,7 +84,7 @@ public final class PayPalReport extends Report {
             default -> null;
         };
         if (status == null) {
-            // These two groups are reversals and adjustments.
+            // The event codes T11xx and T12xx are reversals and adjustments, which may give money back.
             if (event.matches("T1[12].*")) {
                 passOver(event);
             }

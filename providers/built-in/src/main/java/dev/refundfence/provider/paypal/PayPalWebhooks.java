@@ -30,7 +30,10 @@ import java.util.zip.CRC32;
  */
 final class PayPalWebhooks implements WebhookReader {
 
-    /** PayPal repeats a webhook for three days, and does not say whether it signs each repeat anew. */
+    /**
+     * The oldest signature that is accepted. PayPal repeats a webhook for three days, and does not say whether it signs
+     * each repeat anew.
+     */
     static final Duration OLDEST = Duration.ofDays(4);
 
     /** The events without which money could leave a payment unnoticed. */
@@ -116,7 +119,8 @@ final class PayPalWebhooks implements WebhookReader {
     }
 
     private static WebhookMessage read(String text) {
-        // Not the event's own id, with which a forged body could block a genuine one.
+        // The body's hash is the event's id. With PayPal's own event id, a forged body could make the genuine event
+        // look like a duplicate.
         String id = Sha256.hex(text);
         Json event = Json.of(text);
         Json resource = event.object("resource");
@@ -124,13 +128,15 @@ final class PayPalWebhooks implements WebhookReader {
         List<String> captures = List.of();
         // Version 1 of the API calls a capture a sale, and still reports the payments of subscriptions.
         if (type.matches("PAYMENT\\.((CAPTURE|SALE)\\.REFUNDED|REFUND\\..+)")) {
-            // One that names no capture is only kept. As a hint it would hold up the sends of every payment.
+            // A refund that names no capture is stored as unreadable. As a hint it would hold up the sends of every
+            // payment.
             PayPalRefund refund = PayPalRefund.of(resource, "");
             if (refund != null) {
                 return new Authentic(refund.event(id));
             }
         } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.REVERSED")) {
-            // It looks like a refund, but is the money of a dispute or a bank's reversal. The read tells which.
+            // A reversal looks like a refund, but a dispute or a bank has taken the money. Reading the payment tells
+            // which.
             String named = PayPalRefund.captureOf(resource);
             boolean isThePayment =
                     named.isEmpty() && !event.string("resource_type").equals("refund");

@@ -1,4 +1,4 @@
-/** PayPal as a provider, by the rules whose sources its README gives. */
+/** The adapter for PayPal. {@code docs/providers/paypal.md} gives the sources of its rules. */
 @NullMarked
 package dev.refundfence.provider.paypal;
 

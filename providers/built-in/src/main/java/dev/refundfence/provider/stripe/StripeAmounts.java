@@ -39,7 +39,7 @@ final class StripeAmounts {
         try {
             return new Money(minor.longValueExact(), currency);
         } catch (ArithmeticException inexact) {
-            // A fraction of a minor unit cannot be one of our refunds.
+            // The amount has a fraction of a minor unit, so it cannot be that of one of our refunds.
             return null;
         }
     }

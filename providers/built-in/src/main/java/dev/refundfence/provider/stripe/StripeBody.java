@@ -64,7 +64,7 @@ record StripeBody(Json json, String text) {
         return new StripeBody(Json.of(text), text);
     }
 
-    /** The object in an event. */
+    /** The object that this event is about, its {@code data.object}. */
     StripeBody ofEvent() {
         return object("data").object("object");
     }
@@ -105,7 +105,8 @@ record StripeBody(Json json, String text) {
         if (!isCharge() || refunded == null || refunded == 0 || paymentIds().isEmpty()) {
             return null;
         }
-        // After a partial capture the total may or may not include the released rest, so only the read can tell.
+        // After a partial capture, amount_refunded may include the released rest, which is no refund. A hint of zero
+        // only makes us read the payment.
         long total = uncaptured() == 0 ? refunded : 0;
         return new PaymentHint(paymentIds(), StripeAmounts.fromWire(total, string("currency")));
     }
@@ -224,14 +225,16 @@ record StripeBody(Json json, String text) {
     }
 
     /**
-     * A dispute that is partly won ends as lost, and a further balance transaction gives that part back. Those are in the account's
-     * currency, so only their ratio is used.
+     * The disputed amount, or only the lost part. A partly won dispute ends as "lost", and a further balance
+     * transaction gives the won part back. Those transactions are in the account's currency, so only their ratio is
+     * used: if 100 were taken and 40 given back, 60% of the disputed amount is lost.
      */
     private @Nullable Money disputedAmount() {
         Money disputed = amount();
         BigDecimal taken = BigDecimal.ZERO;
         BigDecimal kept = BigDecimal.ZERO;
-        // Counted, because a second chargeback of the whole may have another exchange rate than the first.
+        // Withdrawals minus reversals. They are counted instead of compared, because a second chargeback of the whole
+        // amount may have another exchange rate than the first.
         int unreversed = 0;
         for (StripeBody move : elements("balance_transactions")) {
             BigDecimal out = BigDecimal.valueOf(Objects.requireNonNullElse(move.json.number("amount"), 0L))
@@ -330,7 +333,7 @@ record StripeBody(Json json, String text) {
             String reason,
             String balanceTransaction) {
 
-        /** The words of old API versions are unknown. A look-up gets the refund in our version. */
+        /** A status that only an old API version has is unknown. A look-up then gets the refund in our version. */
         ReportedRefund.Status state() {
             return switch (status) {
                 case "succeeded" -> ReportedRefund.Status.SUCCEEDED;

@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The calls that take several requests about one payment: a payment intent, or a charge that has none.
  *
- * <p>Before API version 2025-03-31, a partial capture records the released rest as the payment's first refund, although it moves no
- * money. {@link #kindOf} tells it from a real refund.
+ * <p>If 90.00 of an authorised 250.00 are captured, the other 160.00 are the <i>released rest</i>. Before API version
+ * 2025-03-31, Stripe lists that as the payment's first refund, although it moves no money. {@link #kindOf} tells it
+ * from a real refund.
  */
 final class StripePayments {
 
@@ -59,9 +60,9 @@ final class StripePayments {
     private enum Kind {
         REFUND,
         RELEASED,
-        /** It looks like the released rest, and has no balance transaction that could prove it. */
+        /** The entry looks like the released rest, but has no balance transaction that could prove it. */
         PRESUMABLY_RELEASED,
-        /** A request that would tell got no answer this time. */
+        /** A request that would have told the kind got no answer. */
         UNANSWERED
     }
 
@@ -72,9 +73,9 @@ final class StripePayments {
     }
 
     /**
-     * Reads the payment with its charge. That is one request. The disputes are listed only if the charge has had one, and
-     * the refunds unless both the charge and our books have none. If anything is refunded, both are read again.
-     * {@code get} requests a path. {@code maxPages} limits the list of refunds.
+     * Reads the payment with its charge, in one request. Disputes are listed only if the charge has had one. Refunds
+     * are listed unless both the charge and our records show none. If anything is refunded, the charge and the list are
+     * read a second time. {@code get} requests a path, and {@code maxPages} limits the list of refunds.
      */
     static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
         StripePayments payment = new StripePayments(query.providerPaymentId(), get, maxPages);
@@ -84,7 +85,7 @@ final class StripePayments {
         } catch (UnreadPaymentException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.seen);
         }
-        // These reports have no hints, because a hint asks for this very read.
+        // These reports carry no hints, because a hint would only ask for another read of the payment.
         List<ProviderEvent> refunds = payment.listed.stream()
                 .map(item -> Objects.requireNonNull(StripeReplies.report(item.string("id"), item, null)))
                 .toList();
@@ -98,7 +99,8 @@ final class StripePayments {
         if (!payment.isChargeOfIntent(found)) {
             return new FoundPayment(id, payment.captured(found));
         }
-        // A later attempt may have paid the same intent, but a shop that kept this id has not booked that money.
+        // A later attempt may have paid the same payment intent. But a caller that kept the failed charge's id has not
+        // booked that money, so the id is refused instead of resolved.
         if (found.string("status").equals("failed")) {
             throw new IllegalArgumentException("provider_payment_id is a charge that failed and took no money;"
                     + " give the charge that succeeded, or its payment intent (pi_…)");
@@ -108,7 +110,10 @@ final class StripePayments {
         return findPayment(intent, get);
     }
 
-    /** Looks up any refund by a valid id. If that takes a request for its payment, the report has the total as its hint. */
+    /**
+     * Looks up any refund by a valid id. If its payment had to be read to rule out a released rest, the report carries
+     * the payment's refunded total as a hint.
+     */
     static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
         ProviderResult result = StripeReplies.toFind(id, http);
@@ -124,12 +129,16 @@ final class StripePayments {
                         : ProviderResult.found(id, StripeReplies.report(id, StripeBody.of(reply.body()), payment.seen));
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
             case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null, result.reports());
-            // Its hint counts meanwhile. Confirming it would make a released rest a refund for good.
+            // The entry stays an unconfirmed hint, which counts meanwhile. If it were confirmed now, a released rest
+            // would count as a refund for good.
             case UNANSWERED -> new ProviderResult(new Unknown("the refund's payment could not be read"), null);
         };
     }
 
-    /** Looks our refund up in the payment's list. Requests that the list leaves over serve to keep a released rest out of the reports. */
+    /**
+     * Looks our refund up in the payment's list. If {@code maxRequests} leaves room, a further request checks whether
+     * the oldest entry is a released rest, which is then not reported as a refund.
+     */
     static ProviderResult lookUp(CallOrder order, int maxRequests, Function<String, HttpResult> get) {
         List<HttpResult> replies = new ArrayList<>();
         Function<String, HttpResult> limited = path -> {
@@ -173,7 +182,8 @@ final class StripePayments {
         Money total = StripeAmounts.fromWire(refunded, captured.currency());
         Long ours = query.knownRefundedMinor();
         boolean asInBooks = ours != null && total != null && total.minor() == ours;
-        // Any other total could hide a return beside a new refund of the same amount.
+        // The list is skipped only if Stripe and our records both show zero. Equal totals above zero prove nothing: one
+        // of our refunds may have come back, and somebody else made one of the same amount.
         Refunds refunds =
                 asInBooks && refunded == 0 ? Refunds.EXPLAINED : explain(query, charge, captured.currency(), asInBooks);
         return new PaymentRead.Shown(
@@ -206,12 +216,13 @@ final class StripePayments {
         return fee == null || fee == 0 ? Split.TRANSFER : Split.TRANSFER_AND_FEE;
     }
 
-    /** Returns the charge's refunded total in Stripe's unit, and leaves it in {@link #seen}. */
+    /** Returns the charge's refunded total in Stripe's unit, and remembers it as a hint in {@link #seen}. */
     private long noteTotal(StripeBody charge, String currency) throws UnreadPaymentException {
         long refunded = required(charge.number("amount_refunded"));
         require(charge.number("amount") != null && charge.number("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
-        // A total of zero counts as nothing, and only asks for another read.
+        // The total of a disputed or partly captured charge is not trusted. Its hint is zero, which counts as no money
+        // and only asks for another read.
         boolean counts = !required(charge.flag("disputed")) && total != null && charge.uncaptured() == 0;
         seen = new PaymentHint(List.of(paymentId), counts ? total : new Money(0, currency));
         return refunded;
@@ -230,7 +241,7 @@ final class StripePayments {
         }
     }
 
-    /** Leaves the refunds in {@link #listed}, without a released rest. */
+    /** Lists the refunds into {@link #listed}, without a released rest, and judges whether they explain the total. */
     private Refunds explain(PaymentQuery query, StripeBody charge, String currency, boolean asInBooks)
             throws UnreadPaymentException {
         boolean complete = listRefunds();
@@ -247,31 +258,33 @@ final class StripePayments {
         }
         boolean mayBeThisDebt =
                 oldest == Kind.PRESUMABLY_RELEASED && mayCover(entries.getLast().amount(), query);
-        // The list is newer than the total, so it may hold more. A failed refund could hide one that it lacks so far.
+        // The list is newer than the total, so its sum may be higher. Failed refunds are left out, because their amount
+        // could hide a refund that the list still lacks.
         long shown = entries.stream()
                 .filter(entry -> !hasFailed(entry))
                 .mapToLong(StripeEntry::wireAmount)
                 .sum();
-        // Our books vouch for what the list's limit has cut off. The total of a partial capture may include the
-        // released rest.
+        // If the list is too long but the total equals our records, those explain it. That does not hold after a
+        // partial capture, whose total may include the released rest.
         if (!complete && asInBooks && charge.uncaptured() == 0) {
             return Refunds.EXPLAINED;
         }
         long refunded = required(charge.number("amount_refunded"));
         isListShort = shown < refunded;
-        // The released rest is no longer among the listed ones.
+        // The sublist leaves out the released rest, which is the last entry.
         if (!complete || mayBeThisDebt || isListShort || lacksOneOfOurs(entries.subList(0, listed.size()), query)) {
             return Refunds.UNEXPLAINED;
         }
-        // A refund that is newer than the total could make up for one that the list lacks. A later total has both. That
-        // holds even if all three sums agree, because our books may have a refund that has come back.
+        // Read the total again. A refund made after the first total could hide one of the same amount that the list
+        // still lacks, but the later total includes both. This is needed even if total, list and our records agree,
+        // because our records may have a refund that has come back.
         if (refunded > 0) {
             StripeBody later = chargeOf(fetchPayment());
             isListShort = shown < noteTotal(later, currency);
             if (required(later.flag("disputed")) && !required(charge.flag("disputed"))) {
                 listDisputes();
             }
-            // That total may have a new refund in the place of one that has failed since the list.
+            // The later total is also unchanged if a listed refund has failed and an equal one is new. So list again.
             return isListShort || hasListChanged(entries) ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
         }
         return Refunds.EXPLAINED;
@@ -292,7 +305,7 @@ final class StripePayments {
         return !news.isEmpty();
     }
 
-    /** Even with its failed refunds, the list has less than our books. */
+    /** Whether the list, even with its failed refunds, adds up to less than the refunds in our records. */
     private static boolean lacksOneOfOurs(List<StripeEntry> entries, PaymentQuery query) {
         long listed = 0;
         for (StripeEntry entry : entries) {
@@ -305,7 +318,8 @@ final class StripePayments {
         return listed < Objects.requireNonNullElse(query.knownRefundedMinor(), 0L);
     }
 
-    // Stripe itself refuses a send that exceeds the payment, but nothing stops a transfer.
+    // Whether an entry of this amount may already have paid what we are about to pay. Before a bank transfer, which has
+    // no key, a larger entry counts too: Stripe refuses an excessive refund, but nothing stops a transfer.
     private static boolean mayCover(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
                 || (query.key() == null
@@ -330,7 +344,7 @@ final class StripePayments {
         return false;
     }
 
-    /** As {@link #kindOf}, but reads the charge first. */
+    /** Like {@link #kindOf}, but reads the charge first. */
     private Kind askKindOf(StripeEntry refund, boolean knownAsOldest) {
         if (isCertainlyRefund(refund) || !StripeRequest.isPaymentId(paymentId)) {
             return Kind.REFUND;
@@ -339,7 +353,8 @@ final class StripePayments {
             StripeBody payment = fetchPayment();
             Long refunded = chargeOf(payment).number("amount_refunded");
             Money total = refunded == null ? null : StripeAmounts.fromWire(refunded, payment.string("currency"));
-            // No total tells of a dispute, and one of zero asks for a read.
+            // A refunded total does not show disputed money. So a disputed charge gives a hint of zero, which asks for
+            // a read.
             boolean disputed = Boolean.TRUE.equals(chargeOf(payment).flag("disputed"));
             seen = total == null
                     ? null
@@ -363,7 +378,8 @@ final class StripePayments {
         if (refund.balanceTransaction().isEmpty()) {
             return refund.state() == ReportedRefund.Status.PENDING ? Kind.REFUND : Kind.PRESUMABLY_RELEASED;
         }
-        // Counting a refund too many holds money back. Counting one too few could pay twice.
+        // Without proof, the entry counts as a refund. That only holds money back, whereas a missed refund could pay
+        // twice.
         return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST) ? Kind.RELEASED : Kind.REFUND;
     }
 
@@ -381,7 +397,7 @@ final class StripePayments {
                 && listed.getLast().string("id").equals(refund.id());
     }
 
-    /** Empty if Stripe will not tell. The permission for this request is optional, so the entry then counts as a refund. */
+    /** The balance transaction's category; empty if Stripe refuses to show it, since that permission is optional. */
     private String reportingCategory(String transaction) throws UnreadPaymentException {
         if (!StripeBody.ID.matcher(transaction).matches()) {
             return "";

@@ -26,7 +26,7 @@ public final class StripeProvider extends BuiltInProvider {
         if (!isKey) {
             faults.add("api-key must be a secret (sk_…) or restricted (rk_…) key from Stripe's dashboard");
         }
-        // A key of the other mode finds none of the account's payments.
+        // The account must name the key's mode, because a test key finds no live payments, and the reverse.
         if (isKey
                 ? !settings.account().endsWith(isTest(settings) ? "/test" : "/live")
                 : settings.account().equals(ProviderSettings.NO_ACCOUNT)) {

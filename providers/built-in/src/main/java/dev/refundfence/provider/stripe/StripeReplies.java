@@ -71,18 +71,19 @@ final class StripeReplies {
         return new StripeReplies(order, NextAction.RECONCILE).read(http);
     }
 
-    /** The refund in {@code object} as an event with that id; null if it is no readable refund. */
+    /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
     static @Nullable ProviderEvent report(String id, StripeBody object) {
         return report(id, object, object.hint());
     }
 
-    /** The same, with this hint in place of the refund's own. */
+    /** Like {@link #report(String, StripeBody)}, with this hint in place of the refund's own. */
     static @Nullable ProviderEvent report(String id, StripeBody object, @Nullable PaymentHint hint) {
         StripeEntry refund = object.entry();
         if (refund == null) {
             return null;
         }
-        // Stripe tells only the second. Its start is taken, so that a refund in the second of our booking is a case.
+        // Stripe gives the time in whole seconds, and it is not rounded up. A refund from the very second in which we
+        // booked ours thus counts as the earlier one, and opens a case for operators.
         Instant madeBy = refund.madeAt();
         return new ProviderEvent(
                 id,
@@ -199,7 +200,8 @@ final class StripeReplies {
     private static final class StripeRefusals {
         private static final Set<String> REFUSING_TYPES = Set.of("invalid_request_error", "card_error");
 
-        // Another request is working on the payment, or Stripe does not know how this one ended.
+        // Error codes that decide nothing: another request is working on the payment, or Stripe does not know how this
+        // request ended.
         private static final Pattern UNDECIDED = Pattern.compile("idempotency_.*|.*timeout|processing_error");
 
         private static final Pattern NO_MONEY = Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");

@@ -35,7 +35,7 @@ public final class StripeReport extends Report {
                     "account_id",
                     KEY));
 
-    // Of all rows so far, by currency in small letters; under the empty name, of all currencies.
+    // The sum of the column "gross" so far, by currency in lower case. The empty key has the sum of all currencies.
     private final Map<String, BigDecimal> gross = new HashMap<>();
 
     private StripeReport(CsvFile csv, String account) {
@@ -106,14 +106,15 @@ public final class StripeReport extends Report {
                             : "negative for a refund and positive for a refund_failure");
         }
         String id = Fields.id(row, "source_id");
-        // An id of the other kind would count as a second payout, which no report of Stripe corrects.
+        // A dispute under a refund's id, or the reverse, would count as a second payout that Stripe never corrects.
         if (ofDispute == (id.startsWith("re_") || id.startsWith("pyr_"))) {
             throw Fields.wrong(
                     row,
                     "source_id",
                     ofDispute ? "a dispute's id, not a refund's" : "a refund's id, which begins with re_ or pyr_");
         }
-        // A charge's id alone would make the dispute look like that of somebody else's payment.
+        // Payments are registered under their payment intent. Without that column, the charge's id alone would make the
+        // dispute look like that of an unknown payment.
         boolean namesNoPayment = ofDispute && !csv.header().contains("payment_intent_id");
         boolean onlySettled = row.optional("customer_facing_amount") == null;
         return new SettlementLine(

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record StripeRequest(String version, String form) {
 
-    /** The version of Stripe's API whose replies we read. A test holds it to that of Stripe's own library. */
+    /** The version of Stripe's API whose replies we read. A test checks that Stripe's own library has the same. */
     static final String API_VERSION = "2026-07-29.dahlia";
 
     /** The metadata field for our provider key. */
@@ -31,7 +31,10 @@ record StripeRequest(String version, String form) {
 
     private static final int LONGEST_METADATA_VALUE = 500;
 
-    /** Stripe's third reason, {@code fraudulent}, also blocks the customer's card and e-mail address, which no free text should do. */
+    /**
+     * The reasons that we pass on. Stripe's third one, {@code fraudulent}, would also block the customer's card and
+     * e-mail address, which a caller's free text should not cause.
+     */
     private static final Set<String> REASONS = Set.of("duplicate", "requested_by_customer");
 
     private static final Pattern PAYMENT_ID = Pattern.compile("(pi|ch|py)_[A-Za-z0-9_]{1,250}");

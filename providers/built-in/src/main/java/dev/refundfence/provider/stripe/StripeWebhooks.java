@@ -27,7 +27,7 @@ final class StripeWebhooks implements WebhookReader {
 
     private static final String SIGNATURE = "stripe-signature";
 
-    // The group is possessive, because a greedy one takes stack for each repetition.
+    // The group is possessive (++), because a greedy one would overflow the stack on a very long header.
     private static final Pattern SIGNED = Pattern.compile("t=(\\d{1,12})(,[A-Za-z0-9]+=[0-9a-f]+)++");
 
     private static final Pattern SECRET = Pattern.compile("whsec_[A-Za-z0-9+/=_-]{16,}");
@@ -140,7 +140,8 @@ final class StripeWebhooks implements WebhookReader {
                     : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
         }
 
-        // A Connect endpoint gets the sellers' events, and those of both modes. Our key finds none of their objects.
+        // A Connect endpoint also gets the sellers' events, and those of both modes. Our API key cannot read their
+        // objects.
         private static boolean isOfAnotherAccount(StripeBody event, String account) {
             String named = event.string("account");
             Boolean live = event.flag("livemode");

@@ -81,7 +81,10 @@ final class TapPayGateway extends HttpGateway {
         return TapPayPayment.read(id, settings.get(TapPayProvider.MERCHANT_ID), body);
     }
 
-    /** A refusal can use a key up, so each one leads to the next key. Nothing else does. */
+    /**
+     * The idempotency key for a send. TapPay may not take a key again after a refusal, so each refusal, and nothing
+     * else, leads to a new derived key.
+     */
     static String bankRefundId(ProviderKey key, int refusedBefore) {
         if (refusedBefore == 0) {
             return key.value();

@@ -43,7 +43,7 @@ final class TapPayPayment {
 
     private static Json trade(String id, String merchant, Json body) throws UnreadPaymentException {
         String code = TapPayReplies.code(body);
-        // 2 marks the last page of a list.
+        // Status 2 is a success too: it marks the last page of a list.
         if (!code.equals("0") && !code.equals("2")) {
             throw new UnreadPaymentException(TapPayReplies.toRead(code));
         }
@@ -82,7 +82,8 @@ final class TapPayPayment {
                     case "false" -> Capture.AWAITED;
                     default -> required(null);
                 };
-            // A payment that was wholly refunded before its capture keeps is_captured false, and no capture will come.
+            // Status 3 is "wholly refunded". It counts as captured even if is_captured is false: that flag stays false
+            // after a refund before the capture, and no capture will come.
             case "3" -> required(refunded > 0 && left == 0 ? Capture.DONE : null);
             case "-1", "4", "5" -> Capture.ENDED;
             default -> required(null);

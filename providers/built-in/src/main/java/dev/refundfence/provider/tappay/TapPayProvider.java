@@ -27,8 +27,8 @@ public final class TapPayProvider extends BuiltInProvider {
 
     private static final String SANDBOX = "sandbox.tappaysdk.com";
 
-    // Its sandbox refuses a repeated key, but TapPay does not promise that, and the refusal does not say what became of
-    // the first request.
+    // No resend: TapPay's sandbox refuses a repeated key, but TapPay does not promise that, and the refusal does not
+    // say what became of the first request.
     private static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, KEY_LENGTH, Duration.ZERO, Resend.NO_PROMISE),
             new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
@@ -48,7 +48,7 @@ public final class TapPayProvider extends BuiltInProvider {
     public List<String> faults(ProviderSettings settings) {
         List<String> faults = new ArrayList<>();
         String merchant = settings.get(MERCHANT_ID);
-        // A partner key in this place would be stored with every payment. It is longer than any merchant id.
+        // The length limit catches a partner key in this setting, a secret that would be stored with every payment.
         if (!merchant.matches("[!-~]{1,50}")) {
             faults.add("merchant-id must be the Merchant ID that took the payments, from TapPay's portal");
         } else {

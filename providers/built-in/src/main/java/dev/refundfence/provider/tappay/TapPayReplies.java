@@ -47,7 +47,7 @@ final class TapPayReplies {
             return new ProviderResult(
                     new Unknown(reply.status() == 200 ? UNREADABLE : status), new Reply(status, null, evidence));
         }
-        // A refusal may have a refund_id too, behind which there is no refund.
+        // Only the status decides. A refusal may have a refund_id too, although no refund exists.
         return code.equals("0")
                 ? accepted(order, body, evidence)
                 : new ProviderResult(refusal(code), new Reply(code, null, evidence))
@@ -68,7 +68,8 @@ final class TapPayReplies {
     private static ProviderResult accepted(CallOrder order, Json body, String evidence) {
         String id = body.string("refund_id");
         Money amount = WholeDollars.parse(body.scalar("refund_amount"));
-        // Not every description of this reply has a currency. The read before the send has shown the payment's.
+        // The reply may lack a currency. TWD is then assumed, because the read before the send has checked the
+        // payment's.
         String currency = body.has("currency") ? body.string("currency") : WholeDollars.TWD;
         if (!REFUND_ID.matcher(id).matches() || amount == null || !Money.isCurrency(currency)) {
             return new ProviderResult(new Unknown(UNREADABLE), new Reply("0", null, evidence));

@@ -1,4 +1,4 @@
-/** TapPay as a provider, by the rules whose sources its README gives. */
+/** The adapter for TapPay. {@code docs/providers/tappay.md} gives the sources of its rules. */
 @NullMarked
 package dev.refundfence.provider.tappay;
 
