@@ -39,24 +39,24 @@ final class PaperGateway implements ProviderGateway {
     }
 
     @Override
-    public String render(CallOrder order) {
+    public String render(CallOrder call) {
         return "{\"reference\":%s,\"payment\":%s,\"cents\":%s,\"currency\":%s}"
                 .formatted(
-                        Json.quoted(order.providerKey().value()),
-                        Json.quoted(order.providerPaymentId()),
-                        order.amount().minor(),
-                        Json.quoted(order.amount().currency()));
+                        Json.quoted(call.providerKey().value()),
+                        Json.quoted(call.providerPaymentId()),
+                        call.amount().minor(),
+                        Json.quoted(call.amount().currency()));
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        return read(order, exchange("POST", "/refunds", order.sentRequest()), "422 refused", new Declined("refused"));
+    public ProviderResult send(CallOrder call) {
+        return read(call, exchange("POST", "/refunds", call.sentRequest()), "422 refused", new Declined("refused"));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder order, Way way) {
-        HttpResult reply = exchange("GET", "/refunds/" + order.providerKey().value(), "");
-        return read(order, reply, "404 no such refund", new NotFound("by our reference"));
+    public ProviderResult lookUp(CallOrder call, Way way) {
+        HttpResult reply = exchange("GET", "/refunds/" + call.providerKey().value(), "");
+        return read(call, reply, "404 no such refund", new NotFound("by our reference"));
     }
 
     private HttpResult exchange(String method, String path, String body) {
@@ -68,12 +68,12 @@ final class PaperGateway implements ProviderGateway {
      * Interprets a reply. It is either a refund, or the one {@code error} that Paper documents for this request, which
      * has the outcome {@code meaning}. Anything else is unknown.
      */
-    private static ProviderResult read(CallOrder order, HttpResult http, String error, ProviderOutcome meaning) {
+    private static ProviderResult read(CallOrder call, HttpResult http, String error, ProviderOutcome meaning) {
         return ProviderResult.of(http, reply -> {
             Json body = Json.of(reply.body());
             ShownRefund refund = reply.status() == 200 ? PaperJson.refund(body) : null;
             if (refund != null) {
-                return refund.result(order, PaperJson.evidence(body));
+                return refund.result(call, PaperJson.evidence(body));
             }
             String status = "http_" + reply.status();
             boolean isThatError = error.equals(reply.status() + " " + body.string("error"));

@@ -10,7 +10,7 @@ public final class BoundedReader extends FilterReader {
     /** In characters. Larger than the largest request body, with room for read-ahead buffers. */
     public static final int LONGEST_LINE = 256 * 1024;
 
-    private long sinceLine;
+    private long lineLength;
     private int last = -1;
 
     /** Closing this reader closes {@code reader}. */
@@ -20,7 +20,7 @@ public final class BoundedReader extends FilterReader {
 
     /** Call this after each line, so that the limit applies to the next line anew. */
     public void lineEnded() {
-        sinceLine = 0;
+        lineLength = 0;
     }
 
     /** The last character that was read; -1 before the first. */
@@ -45,8 +45,8 @@ public final class BoundedReader extends FilterReader {
     }
 
     private void count(int characters) throws IOException {
-        sinceLine += characters;
-        if (sinceLine > LONGEST_LINE) {
+        lineLength += characters;
+        if (lineLength > LONGEST_LINE) {
             throw new IOException("a line does not end: is a quote missing?");
         }
     }

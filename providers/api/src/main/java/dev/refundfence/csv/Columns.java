@@ -10,18 +10,18 @@ public record Columns(List<String> required, List<String> optional) {
     /** Names the missing, unknown and repeated columns; empty if the header is valid. */
     public List<String> faults(List<String> header) {
         return Stream.of(
-                        fault("missing", required.stream().filter(name -> !header.contains(name))),
-                        fault(
+                        error("missing", required.stream().filter(name -> !header.contains(name))),
+                        error(
                                 "unknown",
                                 header.stream().filter(name -> !required.contains(name) && !optional.contains(name))),
-                        fault(
+                        error(
                                 "repeated",
                                 header.stream().filter(name -> header.indexOf(name) != header.lastIndexOf(name))))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static Optional<String> fault(String kind, Stream<String> names) {
+    private static Optional<String> error(String kind, Stream<String> names) {
         return names.distinct().reduce((some, next) -> some + ", " + next).map(all -> kind + " columns: " + all);
     }
 

@@ -39,9 +39,9 @@ public final class CsvFile implements Closeable {
         records = parser.iterator();
         try {
             header = readHeader();
-        } catch (IOException wrong) {
+        } catch (IOException invalid) {
             text.close();
-            throw new IllegalArgumentException("the header cannot be read: " + wrong.getMessage(), wrong);
+            throw new IllegalArgumentException("the header cannot be read: " + invalid.getMessage(), invalid);
         }
     }
 
@@ -85,7 +85,7 @@ public final class CsvFile implements Closeable {
             for (int i = 0; i < Math.min(cells.size(), header.size()); i++) {
                 fields.put(header.get(i), cells.get(i).strip());
             }
-            return cells.isEmpty() ? null : new CsvRow(parser.getRecordNumber(), cells, fields, fault(cells));
+            return cells.isEmpty() ? null : new CsvRow(parser.getRecordNumber(), cells, fields, rowError(cells));
         } catch (IOException unreadable) {
             broken = true;
             return new CsvRow(parser.getRecordNumber() + 1, List.of(), Map.of(), "" + unreadable.getMessage());
@@ -121,8 +121,8 @@ public final class CsvFile implements Closeable {
         }
     }
 
-    private @Nullable String fault(List<String> cells) {
-        if (cells.stream().anyMatch(this::holdsRow)) {
+    private @Nullable String rowError(List<String> cells) {
+        if (cells.stream().anyMatch(this::swallowsRow)) {
             return "a field in quotes goes on over the end of the line, and what follows looks like a line of its own:"
                     + " close the quotes, or take the line break out";
         }
@@ -147,7 +147,7 @@ public final class CsvFile implements Closeable {
      * Whether the cell seems to contain a whole row. Stray quotes in two rows form one valid multi-line field, which
      * would silently swallow the second row.
      */
-    private boolean holdsRow(String cell) {
+    private boolean swallowsRow(String cell) {
         return (cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0)
                 && cell.lines().count() > 1
                 && cell.lines()

@@ -63,10 +63,10 @@ public final class CsvRow {
     public long whole(String name) {
         try {
             return Long.parseLong(text(name));
-        } catch (NumberFormatException wrong) {
+        } catch (NumberFormatException invalid) {
             throw new IllegalArgumentException(
                     name + " must be a whole number of minor units (1500 for 15.00 EUR), but is '" + text(name) + "'",
-                    wrong);
+                    invalid);
         }
     }
 }

@@ -6,15 +6,15 @@ import java.util.List;
 /** Counts the invalid lines of a file, and keeps the first twenty errors. */
 public final class LineFaults {
 
-    private static final int MOST_SHOWN = 20;
+    private static final int MAX_SHOWN = 20;
 
     private final List<String> first = new ArrayList<>();
     private long count;
 
     /** Records an error. Its text should name the field and the fix. */
-    public void add(long line, String fault) {
-        if (count++ < MOST_SHOWN) {
-            first.add("line " + line + ": " + fault);
+    public void add(long line, String error) {
+        if (count++ < MAX_SHOWN) {
+            first.add("line " + line + ": " + error);
         }
     }
 

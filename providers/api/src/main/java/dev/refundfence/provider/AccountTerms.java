@@ -47,17 +47,17 @@ public record AccountTerms(
     }
 
     /**
-     * The time until the daily batch is over, if a call that begins now and {@code takes} this long would overlap the
-     * batch; otherwise zero.
+     * The time until the daily batch is over, if a call of that duration that begins now would overlap the batch;
+     * otherwise zero.
      */
-    public Duration waitForBatch(Instant now, Duration takes) {
+    public Duration waitForBatch(Instant now, Duration callDuration) {
         if (noSends != null) {
             LocalDate today = LocalDate.ofInstant(now, noSends.zone());
             for (LocalDate day : List.of(today, today.plusDays(1))) {
                 Instant from = day.atTime(noSends.from()).atZone(noSends.zone()).toInstant();
                 Instant until =
                         day.atTime(noSends.until()).atZone(noSends.zone()).toInstant();
-                if (!now.plus(takes).isBefore(from) && now.isBefore(until)) {
+                if (!now.plus(callDuration).isBefore(from) && now.isBefore(until)) {
                     return Duration.between(now, until);
                 }
             }

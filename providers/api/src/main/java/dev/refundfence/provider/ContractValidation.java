@@ -10,16 +10,16 @@ final class ContractValidation {
 
     // Longer than any real value, and short enough that sums cannot overflow. A larger value probably has the wrong
     // unit.
-    static final Duration LONGEST = Duration.ofDays(36_500);
+    static final Duration MAX_DURATION = Duration.ofDays(36_500);
 
     // ISO 4217 has at most four decimals, and no known provider uses more.
-    private static final int MOST_DECIMALS = 4;
+    private static final int MAX_DECIMALS = 4;
 
     private ContractValidation() {}
 
     static void notNegative(String field, Duration value) {
-        if (value.isNegative() || value.compareTo(LONGEST) > 0) {
-            throw invalid(field, "must be from 0s to " + LONGEST.toDays() + "d", value);
+        if (value.isNegative() || value.compareTo(MAX_DURATION) > 0) {
+            throw invalid(field, "must be from 0s to " + MAX_DURATION.toDays() + "d", value);
         }
     }
 
@@ -65,8 +65,8 @@ final class ContractValidation {
         if (!Money.isCurrency(currency)) {
             throw invalid("exponents", "must be named by upper-case ISO 4217 codes", currency);
         }
-        if (decimals < 0 || decimals > MOST_DECIMALS) {
-            throw invalid("exponents." + currency, "must be from 0 to " + MOST_DECIMALS, decimals);
+        if (decimals < 0 || decimals > MAX_DECIMALS) {
+            throw invalid("exponents." + currency, "must be from 0 to " + MAX_DECIMALS, decimals);
         }
     }
 

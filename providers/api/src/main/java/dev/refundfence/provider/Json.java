@@ -28,7 +28,7 @@ public final class Json {
             .build();
 
     private static final Pattern DECIMAL = Pattern.compile("\\d{1,14}(\\.\\d{1,4})?");
-    private static final int LONGEST_KEPT = 255;
+    private static final int MAX_EVIDENCE_VALUE_LENGTH = 255;
     private static final int LAST_YEAR = 9999;
 
     private final JsonNode node;
@@ -57,12 +57,12 @@ public final class Json {
 
     /** The object at that path; one without fields if there is none. */
     public Json object(String... path) {
-        return new Json(at(path));
+        return new Json(nodeAt(path));
     }
 
     /** Whether there is a value other than null at that path; without a path, whether this is an object at all. */
     public boolean has(String... path) {
-        return !at(path).isMissingNode() && !at(path).isNull();
+        return !nodeAt(path).isMissingNode() && !nodeAt(path).isNull();
     }
 
     /** The names of this object's fields. */
@@ -72,27 +72,27 @@ public final class Json {
 
     /** Whether the path is there, and its value is null. */
     public boolean isNull(String... path) {
-        return at(path).isNull();
+        return nodeAt(path).isNull();
     }
 
     /** Whether the value at that path is a string, even an empty one. */
     public boolean isString(String... path) {
-        return at(path).isTextual();
+        return nodeAt(path).isTextual();
     }
 
     /** The string at that path; empty if there is none. */
     public String string(String... path) {
-        return at(path).isTextual() ? at(path).textValue() : "";
+        return nodeAt(path).isTextual() ? nodeAt(path).textValue() : "";
     }
 
     /** The string, number or boolean at that path as text; empty for anything else. */
     public String scalar(String... path) {
-        return has(path) && at(path).isValueNode() ? at(path).asText() : "";
+        return has(path) && nodeAt(path).isValueNode() ? nodeAt(path).asText() : "";
     }
 
     /** The whole number at that path; null if there is none, or it is too large. */
     public @Nullable Long number(String... path) {
-        return at(path).isIntegralNumber() && at(path).canConvertToLong() ? at(path).longValue() : null;
+        return nodeAt(path).isIntegralNumber() && nodeAt(path).canConvertToLong() ? nodeAt(path).longValue() : null;
     }
 
     /** The time at that path, written as in RFC 3339; null if there is none. */
@@ -107,7 +107,7 @@ public final class Json {
 
     /** The elements of the array at that path; null if there is no array. */
     public @Nullable List<Json> items(String... path) {
-        return at(path).isArray() ? at(path).valueStream().map(Json::new).toList() : null;
+        return nodeAt(path).isArray() ? nodeAt(path).valueStream().map(Json::new).toList() : null;
     }
 
     /**
@@ -138,7 +138,7 @@ public final class Json {
         for (String field : fields) {
             String value = scalar(field.split("\\.", -1));
             if (!value.isEmpty()) {
-                kept.put(field, Bounded.text(value, LONGEST_KEPT));
+                kept.put(field, Bounded.text(value, MAX_EVIDENCE_VALUE_LENGTH));
             }
         }
         return kept.toString();
@@ -152,7 +152,7 @@ public final class Json {
     /** A copy in which the object at that path, if there is one, has only the named fields. */
     public Json retain(List<String> names, String... path) {
         Json copy = new Json(node.deepCopy());
-        if (copy.at(path) instanceof ObjectNode object) {
+        if (copy.nodeAt(path) instanceof ObjectNode object) {
             object.retain(names);
         }
         return copy;
@@ -163,7 +163,7 @@ public final class Json {
         return node instanceof ObjectNode object ? new Json(object.deepCopy().put(name, text)) : this;
     }
 
-    private JsonNode at(String... path) {
+    private JsonNode nodeAt(String... path) {
         JsonNode found = node;
         for (String field : path) {
             found = found.path(field);

@@ -81,11 +81,11 @@ public interface ProviderGateway {
      * Writes the refund's request, without secrets. The application stores the text before the first send. The same
      * refund and settings must give the same text.
      */
-    String render(CallOrder order);
+    String render(CallOrder call);
 
     /** The overload that the application calls. Override it if the request depends on the read of the payment. */
-    default String render(CallOrder order, PaymentRead read) {
-        return render(order);
+    default String render(CallOrder call, PaymentRead read) {
+        return render(call);
     }
 
     /**
@@ -93,28 +93,28 @@ public interface ProviderGateway {
      * the database could have changed the text. Override this if {@link #render} may change between releases, or
      * depends on settings or on the read of the payment.
      */
-    default boolean isRequestFor(CallOrder order, String stored) {
-        return render(order).equals(stored);
+    default boolean isRequestFor(CallOrder call, String stored) {
+        return render(call).equals(stored);
     }
 
     /** Sends the stored {@link CallOrder#sentRequest}, which must not be null, under the refund's provider key. */
-    ProviderResult send(CallOrder order);
+    ProviderResult send(CallOrder call);
 
     /**
      * The overload that the application calls. Override it if a request carries a timestamp, or if the provider does
      * not take an idempotency key again after a refusal.
      */
-    default ProviderResult send(CallOrder order, Sending sending) {
-        return send(order);
+    default ProviderResult send(CallOrder call, Sending sending) {
+        return send(call);
     }
 
     /**
      * Looks the refund up, using only {@code way}. If that way does not exist for this payment, the outcome is {@code NotSent} with
      * {@link StopReason#NO_LOOK_UP}.
      *
-     * @param way one of the contract's; {@code PROVIDER_ID} only where {@code order.providerRefundId()} is not null, and never {@code DIFFERENCE}
+     * @param way one of the contract's; {@code PROVIDER_ID} only where {@code call.providerRefundId()} is not null, and never {@code DIFFERENCE}
      */
-    default ProviderResult lookUp(CallOrder order, Way way) {
+    default ProviderResult lookUp(CallOrder call, Way way) {
         return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
     }
 
@@ -247,14 +247,14 @@ public interface ProviderGateway {
         }
 
         /**
-         * The result of one HTTP request. {@code reading} interprets a reply. A request that never left is
+         * The result of one HTTP request. {@code interpreter} interprets a reply. A request that never left is
          * {@code NotSent}, and one without a reply is {@code Unknown}.
          */
-        public static ProviderResult of(HttpResult http, Function<HttpResult.Replied, ProviderResult> reading) {
+        public static ProviderResult of(HttpResult http, Function<HttpResult.Replied, ProviderResult> interpreter) {
             return switch (http) {
                 case HttpResult.NeverSent none -> new ProviderResult(new ProviderOutcome.NotSent(none.why()), null);
                 case HttpResult.NoReply missing -> new ProviderResult(new ProviderOutcome.Unknown(missing.why()), null);
-                case HttpResult.Replied reply -> reading.apply(reply);
+                case HttpResult.Replied reply -> interpreter.apply(reply);
             };
         }
 

@@ -42,7 +42,7 @@ public record ProviderSettings(
         webhookSecrets = List.copyOf(webhookSecrets);
         values = values.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
-                        setting -> letters(setting.getKey()), Map.Entry::getValue, (first, later) -> first));
+                        setting -> normalizeKey(setting.getKey()), Map.Entry::getValue, (first, later) -> first));
     }
 
     /** Settings whose requests count towards no rate limit. */
@@ -64,7 +64,7 @@ public record ProviderSettings(
 
     /** The value of a setting such as {@code api-key}, also if it is spelt {@code API_KEY}; empty if it is not set. */
     public String get(String key) {
-        return values.getOrDefault(letters(key), "");
+        return values.getOrDefault(normalizeKey(key), "");
     }
 
     /** Whether {@link #baseUrl} is on this machine, as a fake provider is. */
@@ -104,7 +104,7 @@ public record ProviderSettings(
     }
 
     // Ignores case and separators, because an environment variable has an underscore for both a hyphen and a dot.
-    private static String letters(String key) {
+    private static String normalizeKey(String key) {
         return key.replaceAll("[-._]", "").toLowerCase(Locale.ROOT);
     }
 

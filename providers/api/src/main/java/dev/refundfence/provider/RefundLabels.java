@@ -24,13 +24,13 @@ public record RefundLabels(String orderNumber, String reason) {
     }
 
     /** The labels for the refund's first send. The settings must be valid. */
-    public static RefundLabels of(CallOrder order, ProviderSettings settings) {
-        ShopFields fields = order.shopFields();
+    public static RefundLabels of(CallOrder call, ProviderSettings settings) {
+        ShopFields fields = call.shopFields();
         String source = settings.get(ORDER_NUMBER_FROM);
         String orderNumber = switch (source) {
             case "" -> "";
             case "payment-id" -> fields.paymentId();
-            case "operation-key" -> order.key().operationKey().value();
+            case "operation-key" -> call.key().operationKey().value();
             default -> fields.metadata().getOrDefault(source.substring(METADATA.length()), "");
         };
         return new RefundLabels(orderNumber, settings.get(SEND_REASON).equals("true") ? fields.reason() : "");
@@ -40,13 +40,13 @@ public record RefundLabels(String orderNumber, String reason) {
      * The labels under every possible setting. A resend must repeat the first request even if the settings have changed since, so
      * {@link ProviderGateway#isRequestFor} accepts a request with any of these.
      */
-    public static Stream<RefundLabels> underAnySettings(CallOrder order) {
-        ShopFields fields = order.shopFields();
+    public static Stream<RefundLabels> underAnySettings(CallOrder call) {
+        ShopFields fields = call.shopFields();
         return Stream.concat(
                         Stream.of(
                                 "",
                                 fields.paymentId(),
-                                order.key().operationKey().value()),
+                                call.key().operationKey().value()),
                         fields.metadata().values().stream())
                 .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
     }
@@ -59,33 +59,33 @@ public record RefundLabels(String orderNumber, String reason) {
                     .map(key -> key + " must not be set, because a refund at " + type.name() + " has no field for it")
                     .toList();
         }
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (!settings.get(ORDER_NUMBER_FROM).matches("(payment-id|operation-key|metadata\\..+)?")) {
-            faults.add(
+            errors.add(
                     ORDER_NUMBER_FROM + " must be payment-id, operation-key, or a label such as metadata.order_number");
         }
         if (!settings.get(SEND_REASON).matches("(true|false)?")) {
-            faults.add(SEND_REASON + " must be true or false");
+            errors.add(SEND_REASON + " must be true or false");
         }
-        return faults;
+        return errors;
     }
 
     /** The order number, cut to that many characters. */
-    public String orderNumber(int longest) {
-        return Bounded.text(orderNumber, longest);
+    public String orderNumber(int maxLength) {
+        return Bounded.text(orderNumber, maxLength);
     }
 
     /** The reason, cut to that many characters. */
-    public String reason(int longest) {
-        return Bounded.text(reason, longest);
+    public String reason(int maxLength) {
+        return Bounded.text(reason, maxLength);
     }
 
     /**
      * A reference that is unique to the refund, such as {@code A-1001/3f2a9c1b}. The order number is cut so that the whole has at most
-     * {@code longest} characters, and each character outside {@code A-Z a-z 0-9 . _ # -} becomes an underscore.
+     * {@code maxLength} characters, and each character outside {@code A-Z a-z 0-9 . _ # -} becomes an underscore.
      */
-    public String reference(String uniquePart, int longest) {
-        return Bounded.text(orderNumber.replaceAll("[^A-Za-z0-9._#-]", "_"), longest - uniquePart.length() - 1) + "/"
+    public String reference(String uniquePart, int maxLength) {
+        return Bounded.text(orderNumber.replaceAll("[^A-Za-z0-9._#-]", "_"), maxLength - uniquePart.length() - 1) + "/"
                 + uniquePart;
     }
 

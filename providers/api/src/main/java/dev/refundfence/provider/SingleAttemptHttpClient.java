@@ -171,7 +171,7 @@ public final class SingleAttemptHttpClient {
 
         private final int maxBytes;
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private final CompletableFuture<byte[]> whole = new CompletableFuture<>();
+        private final CompletableFuture<byte[]> completeBody = new CompletableFuture<>();
         private @Nullable Subscription subscription;
 
         BoundedBody(int maxBytes) {
@@ -180,7 +180,7 @@ public final class SingleAttemptHttpClient {
 
         @Override
         public CompletionStage<byte[]> getBody() {
-            return whole;
+            return completeBody;
         }
 
         @Override
@@ -192,7 +192,7 @@ public final class SingleAttemptHttpClient {
         @Override
         public void onNext(List<ByteBuffer> buffers) {
             for (ByteBuffer buffer : buffers) {
-                if (whole.isDone()) {
+                if (completeBody.isDone()) {
                     return;
                 }
                 if (bytes.size() + buffer.remaining() > maxBytes) {
@@ -207,16 +207,16 @@ public final class SingleAttemptHttpClient {
 
         @Override
         public void onError(Throwable failure) {
-            whole.completeExceptionally(failure);
+            completeBody.completeExceptionally(failure);
         }
 
         @Override
         public void onComplete() {
-            whole.complete(bytes.toByteArray());
+            completeBody.complete(bytes.toByteArray());
         }
 
         private void stop() {
-            whole.completeExceptionally(new TooLarge(maxBytes));
+            completeBody.completeExceptionally(new TooLarge(maxBytes));
             if (subscription != null) {
                 // Closes the connection: the rest is not read.
                 subscription.cancel();

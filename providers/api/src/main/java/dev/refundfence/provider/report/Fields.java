@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Fields {
 
     static final String AS_DOWNLOADED =
-            "; bring the file as it was downloaded, because a spreadsheet changes such values when it saves";
+            "; upload the file as it was downloaded, because a spreadsheet changes such values when it saves";
 
     private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
     // A spreadsheet turns an id of many digits into a number such as 8.5E+15, and loses the last digits.

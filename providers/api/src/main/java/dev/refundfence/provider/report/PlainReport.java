@@ -20,9 +20,9 @@ public final class PlainReport extends Report {
 
     private PlainReport(CsvFile csv, String account) {
         super(csv, account);
-        List<String> faults = COLUMNS.faults(csv.header());
-        if (!faults.isEmpty()) {
-            throw new IllegalArgumentException(String.join("; ", faults) + ". The header must be " + COLUMNS);
+        List<String> errors = COLUMNS.faults(csv.header());
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", errors) + ". The header must be " + COLUMNS);
         }
     }
 

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 public abstract class Report {
 
     private static final Pattern TOTALS = Pattern.compile("(?i)totals?:?");
-    private static final Pattern GIVES_MONEY_BACK = Pattern.compile("(?i)refund|dispute|chargeback");
+    private static final Pattern REFUND_OR_DISPUTE = Pattern.compile("(?i)refund|dispute|chargeback");
     private static final int LONGEST_TEXT = 300;
-    private static final int MOST_TYPES = 20;
+    private static final int MAX_SKIPPED_TYPES = 20;
 
     protected final CsvFile csv;
     private final String account;
-    private final Map<String, Long> passedOver = new TreeMap<>();
+    private final Map<String, Long> skippedByType = new TreeMap<>();
     private String namedAccount = "";
     private long rows;
     private @Nullable Instant first;
@@ -68,7 +68,7 @@ public abstract class Report {
 
     /** After {@link #readAll}: the rows that may give money back and were not read, such as {@code 2 'RefundNotCleared'}; null if none. */
     public final @Nullable String passedOver() {
-        String types = passedOver.entrySet().stream()
+        String types = skippedByType.entrySet().stream()
                 .map(type -> type.getValue() + " " + type.getKey())
                 .collect(Collectors.joining(", "));
         return types.isEmpty() ? null : Bounded.text(types, LONGEST_TEXT);
@@ -77,20 +77,20 @@ public abstract class Report {
     /** Counts a skipped row of that type, so that operators are told about it. */
     protected final void passOver(String type) {
         String name = Fields.quoted(type);
-        passedOver.merge(
-                passedOver.size() < MOST_TYPES || passedOver.containsKey(name) ? name : "others", 1L, Long::sum);
+        skippedByType.merge(
+                skippedByType.size() < MAX_SKIPPED_TYPES || skippedByType.containsKey(name) ? name : "others", 1L, Long::sum);
     }
 
     /** Whether the name of a row's type contains "refund", "dispute" or "chargeback". */
     protected static boolean givesMoneyBack(String type) {
-        return GIVES_MONEY_BACK.matcher(type).find();
+        return REFUND_OR_DISPUTE.matcher(type).find();
     }
 
     /**
      * Passes each refund and chargeback to {@code action} in the file's order, and returns the errors of invalid rows.
      */
     public final LineFaults readAll(Consumer<SettlementLine> action) {
-        LineFaults faults = new LineFaults();
+        LineFaults errors = new LineFaults();
         for (CsvRow row = csv.next(); row != null; row = csv.next()) {
             rows++;
             SettlementLine line = null;
@@ -100,14 +100,14 @@ public abstract class Report {
                 } else {
                     line = read(row);
                 }
-            } catch (IllegalArgumentException wrong) {
-                faults.add(row.number(), Bounded.text("" + wrong.getMessage(), LONGEST_TEXT));
+            } catch (IllegalArgumentException invalid) {
+                errors.add(row.number(), Bounded.text("" + invalid.getMessage(), LONGEST_TEXT));
             }
             if (line != null) {
                 action.accept(line);
             }
         }
-        return faults;
+        return errors;
     }
 
     public final long rows() {
@@ -145,12 +145,12 @@ public abstract class Report {
      */
     protected final void requireColumns(Columns read, String fix) {
         csv.allowUndecodable();
-        List<String> faults = read.faults(csv.header().stream()
+        List<String> errors = read.faults(csv.header().stream()
                 .filter(name ->
                         read.required().contains(name) || read.optional().contains(name))
                 .toList());
-        if (!faults.isEmpty()) {
-            throw new IllegalArgumentException(String.join("; ", faults) + ". " + fix);
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", errors) + ". " + fix);
         }
     }
 }

@@ -12,7 +12,7 @@ final class AdyenAmounts {
     /** Currencies for which Adyen takes fewer decimals than ISO 4217 has. */
     static final Map<String, Integer> COARSER_THAN_ISO = Map.of("CVE", 0, "IDR", 0);
 
-    private static final Map<String, Integer> WRITTEN_WITH = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
+    private static final Map<String, Integer> WIRE_DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
 
     private AdyenAmounts() {}
 
@@ -20,7 +20,7 @@ final class AdyenAmounts {
     static long toWire(Money amount) {
         try {
             return BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
-                    .movePointRight(written(amount.currency()))
+                    .movePointRight(wireDecimals(amount.currency()))
                     .longValueExact();
         } catch (ArithmeticException inexact) {
             throw new IllegalArgumentException("Adyen cannot express " + amount, inexact);
@@ -34,11 +34,11 @@ final class AdyenAmounts {
         if (wire == null || wire < 1 || wire > Money.MAX_MINOR || !Money.isCurrency(currency)) {
             return null;
         }
-        BigDecimal minor = BigDecimal.valueOf(wire, written(currency)).movePointRight(Money.decimals(currency));
+        BigDecimal minor = BigDecimal.valueOf(wire, wireDecimals(currency)).movePointRight(Money.decimals(currency));
         return minor.stripTrailingZeros().scale() > 0 ? null : new Money(minor.longValue(), currency);
     }
 
-    private static int written(String currency) {
-        return WRITTEN_WITH.getOrDefault(currency, Money.decimals(currency));
+    private static int wireDecimals(String currency) {
+        return WIRE_DECIMALS.getOrDefault(currency, Money.decimals(currency));
     }
 }

@@ -29,7 +29,7 @@ record AdyenEvent(Json item) {
      * A suffix for the id of a refund that Adyen has paid after reporting its failure. We treat a failure as final for
      * its id, so the late payment needs another id.
      */
-    private static final String AGAIN = "again";
+    private static final String PAID_AFTER_FAILURE_SUFFIX = "again";
 
     WebhookMessage message() {
         String code = item.string("eventCode");
@@ -38,17 +38,17 @@ record AdyenEvent(Json item) {
         return switch (code) {
             case "REFUND", "REFUND_WITH_DATA" ->
                 refund(happened ? Status.SUCCEEDED : success.equals("false") ? Status.FAILED : Status.UNKNOWN);
-            case "REFUND_FAILED" -> happened ? doubtfulFailure() : refund(Status.UNKNOWN);
+            case "REFUND_FAILED" -> happened ? reversibleFailure() : refund(Status.UNKNOWN);
             case "REFUNDED_REVERSED" -> happened ? reversal() : unreadable();
             case "POSTPONED_REFUND" -> refund(happened ? Status.PENDING : Status.UNKNOWN);
             case "CANCEL_OR_REFUND", "REVERSAL" -> happened ? cancelOrRefund(code) : new Ignored();
             case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
                 success.equals("false") ? new Ignored() : uncollected(code, AdyenAmounts.fromWire(item), true);
             // No amount is passed on, because a failure counts even if it is of one capture among several.
-            case "CAPTURE_FAILED" -> success.equals("false") ? new Ignored() : uncollected(failedCapture(), null, true);
+            case "CAPTURE_FAILED" -> success.equals("false") ? new Ignored() : uncollected(failedCaptureEventType(), null, true);
             case "CAPTURE" ->
                 isRecaptured() && isReference(item.string("originalReference"))
-                        ? new WebhookMessage.Collected(item.string("originalReference"), failedCapture())
+                        ? new WebhookMessage.Collected(item.string("originalReference"), failedCaptureEventType())
                         : new Ignored();
             case "AUTHORISATION" -> success.equals("false") ? uncollected(code, null, false) : new Ignored();
             case "OFFER_CLOSED" -> uncollected(code, null, false);
@@ -119,7 +119,7 @@ record AdyenEvent(Json item) {
      * The event type of a failed capture. It includes the amount, so that a later successful recapture of 40.00 does
      * not revoke a failed capture of 60.00.
      */
-    private String failedCapture() {
+    private String failedCaptureEventType() {
         Money amount = AdyenAmounts.fromWire(item);
         return "CAPTURE_FAILED" + (amount == null ? "" : " " + amount);
     }
@@ -141,16 +141,16 @@ record AdyenEvent(Json item) {
      * A failure that Adyen may yet reverse: after a card scheme's rejection it often fixes the cause and pays. The
      * added hint of zero counts as no money, but stops the payment's refunds until two operators have looked.
      */
-    private WebhookMessage doubtfulFailure() {
-        ShownRefund refund = shown(item.string("pspReference"), Status.FAILED);
+    private WebhookMessage reversibleFailure() {
+        ShownRefund refund = parseRefund(item.string("pspReference"), Status.FAILED);
         if (refund == null) {
             return refund(Status.UNKNOWN);
         }
         ProviderEvent event = refund.event(id(), evidence());
-        return new Authentic(withReason(event, doubtAbout(refund)));
+        return new Authentic(withReason(event, stopHint(refund)));
     }
 
-    private static PaymentHint doubtAbout(ShownRefund refund) {
+    private static PaymentHint stopHint(ShownRefund refund) {
         Money amount = Objects.requireNonNull(refund.amount());
         return new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
     }
@@ -163,7 +163,7 @@ record AdyenEvent(Json item) {
     }
 
     private WebhookMessage refund(Status status) {
-        ShownRefund refund = shown(item.string("pspReference") + (isPaidAfterAll() ? AGAIN : ""), status);
+        ShownRefund refund = parseRefund(item.string("pspReference") + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
             // "Already refunded" hints at unknown money only if the refused refund is ours. If somebody else's refund
             // is refused, our own earlier refund is the likely cause.
@@ -181,7 +181,7 @@ record AdyenEvent(Json item) {
                 ? new Authentic(new ProviderEvent(
                         id(),
                         new ProviderEvent.About(key(), item.string("pspReference")),
-                        order -> new Unknown("unreadable_event"),
+                        call -> new Unknown("unreadable_event"),
                         new Reply("unreadable_event", null, evidence()),
                         new ReportedRefund(
                                 item.string("pspReference"),
@@ -196,24 +196,24 @@ record AdyenEvent(Json item) {
      * our key identifies the refund. If a failover has lost that key, the hint stops the payment's refunds.
      */
     private WebhookMessage reversal() {
-        ShownRefund named = shown(item.string("pspReference"), Status.FAILED);
+        ShownRefund named = parseRefund(item.string("pspReference"), Status.FAILED);
         if (named == null || key() == null) {
             // Without our key we cannot tell which refund has come back, or whether all of it has.
-            return doubtfulFailure();
+            return reversibleFailure();
         }
         ProviderEvent event = named.event(id(), evidence());
         return new Authentic(new ProviderEvent(
                 id(),
                 event.about(),
-                order -> {
-                    String ours = order.providerRefundId();
-                    ShownRefund returned = ours == null ? null : shown(ours, Status.FAILED);
+                call -> {
+                    String ours = call.providerRefundId();
+                    ShownRefund returned = ours == null ? null : parseRefund(ours, Status.FAILED);
                     ProviderOutcome outcome =
-                            Objects.requireNonNullElse(returned, named).comparedWith(order);
+                            Objects.requireNonNullElse(returned, named).comparedWith(call);
                     // A mismatch suggests money on its way, so a paid refund would ignore it as a late event.
                     return outcome instanceof ProviderOutcome.Mismatch ? new Unknown("reversal_differs") : outcome;
                 },
-                event.reply().withReason(item.string("reason")).with(doubtAbout(named))));
+                event.reply().withReason(item.string("reason")).with(stopHint(named))));
     }
 
     private boolean isPaidAfterAll() {
@@ -226,7 +226,7 @@ record AdyenEvent(Json item) {
                 && item.string("reason").toLowerCase(Locale.ROOT).contains("recaptured");
     }
 
-    private @Nullable ShownRefund shown(String id, Status status) {
+    private @Nullable ShownRefund parseRefund(String id, Status status) {
         Money amount = AdyenAmounts.fromWire(item);
         String payment = item.string("originalReference");
         if (amount == null || !isReference(id) || !isReference(payment)) {
@@ -281,7 +281,7 @@ record AdyenEvent(Json item) {
         return Stream.of("eventCode", "pspReference", "success", "eventDate")
                         .map(item::scalar)
                         .collect(Collectors.joining("/"))
-                + (isPaidAfterAll() ? AGAIN : "");
+                + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : "");
     }
 
     private @Nullable String key() {

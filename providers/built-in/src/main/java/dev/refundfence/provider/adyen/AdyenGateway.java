@@ -31,16 +31,16 @@ final class AdyenGateway extends HttpGateway {
     static final Pattern REFERENCE = Pattern.compile("[A-Za-z0-9]{1,255}");
 
     /** Error codes that decide nothing: a request with this key is in flight, or Adyen's store of keys is down. */
-    private static final Set<String> UNDECIDED = Set.of("703", "704");
+    private static final Set<String> UNKNOWN_OUTCOME_CODES = Set.of("703", "704");
 
     /**
      * Error codes for an unknown payment and for the wrong mode. If they were final, one wrong setting would fail every
      * refund.
      */
-    private static final Set<String> FIXABLE = Set.of("167", "906");
+    private static final Set<String> FIXABLE_CODES = Set.of("167", "906");
 
     /** Error codes for an invalid amount and an unsupported currency. */
-    private static final Set<String> FINAL = Set.of("137", "138");
+    private static final Set<String> FINAL_CODES = Set.of("137", "138");
 
     private static final int LONGEST_REFERENCE = 80;
 
@@ -61,40 +61,40 @@ final class AdyenGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Adyen cannot express. */
     @Override
-    public String render(CallOrder order) {
-        return body(order, RefundLabels.of(order, settings));
+    public String render(CallOrder call) {
+        return body(call, RefundLabels.of(call, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder order, String stored) {
-        return RefundLabels.underAnySettings(order)
-                .anyMatch(labels -> body(order, labels).equals(stored));
+    public boolean isRequestFor(CallOrder call, String stored) {
+        return RefundLabels.underAnySettings(call)
+                .anyMatch(labels -> body(call, labels).equals(stored));
     }
 
-    private String body(CallOrder order, RefundLabels labels) {
-        requirePaymentId(order.providerPaymentId());
-        String key = order.providerKey().value();
+    private String body(CallOrder call, RefundLabels labels) {
+        requirePaymentId(call.providerPaymentId());
+        String key = call.providerKey().value();
         String reason = labels.reason().toUpperCase(Locale.ROOT).replace('_', ' ');
         return "{\"merchantAccount\":%s,\"amount\":{\"currency\":\"%s\",\"value\":%s},\"reference\":\"%s\"%s}"
                 .formatted(
                         Json.quoted(AdyenProvider.merchantAccount(settings)),
-                        order.amount().currency(),
-                        AdyenAmounts.toWire(order.amount()),
+                        call.amount().currency(),
+                        AdyenAmounts.toWire(call.amount()),
                         labels.orderNumber().isEmpty() ? key : labels.reference(key, LONGEST_REFERENCE),
                         Json.optionalField("merchantRefundReason", REASONS.contains(reason) ? reason : ""));
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        requirePaymentId(order.providerPaymentId());
-        String body = storedRequest(order);
-        HttpRequest.Builder post = settings.request("/v72/payments/" + order.providerPaymentId() + "/refunds")
+    public ProviderResult send(CallOrder call) {
+        requirePaymentId(call.providerPaymentId());
+        String body = storedRequest(call);
+        HttpRequest.Builder post = settings.request("/v72/payments/" + call.providerPaymentId() + "/refunds")
                 .header("X-API-Key", settings.get("api-key"))
-                .header("Idempotency-Key", order.providerKey().value())
+                .header("Idempotency-Key", call.providerKey().value())
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "refund-fence");
         return ProviderResult.of(
-                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(order, reply));
+                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(call, reply));
     }
 
     /**
@@ -106,7 +106,7 @@ final class AdyenGateway extends HttpGateway {
         return key.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? key : null;
     }
 
-    private static ProviderResult read(CallOrder order, Replied reply) {
+    private static ProviderResult read(CallOrder call, Replied reply) {
         Json body = Json.of(reply.body());
         String evidence = body.keeping(
                 "status",
@@ -133,7 +133,7 @@ final class AdyenGateway extends HttpGateway {
                         amount,
                         status.equals("received") ? Status.PENDING : Status.UNKNOWN,
                         status)
-                .result(order, evidence);
+                .result(call, evidence);
     }
 
     private static ProviderOutcome error(Replied reply, Json body) {
@@ -143,18 +143,18 @@ final class AdyenGateway extends HttpGateway {
             return new Unknown(status / 100 == 2 ? "unreadable_answer" : "http_" + status);
         }
         var unknown = new Unknown("http_" + status + "_" + code);
-        if (UNDECIDED.contains(code) || "true".equalsIgnoreCase(reply.headers().get("transient-error"))) {
+        if (UNKNOWN_OUTCOME_CODES.contains(code) || "true".equalsIgnoreCase(reply.headers().get("transient-error"))) {
             return unknown;
         }
         String type = body.string("errorType");
-        if (FIXABLE.contains(code) && Set.of(400, 403, 422).contains(status)) {
+        if (FIXABLE_CODES.contains(code) && Set.of(400, 403, 422).contains(status)) {
             return new Declined("error_" + code, ReviewReason.REFUSED_FOR_NOW, false);
         }
         if ((status == 401 || status == 403) && type.equals("security")) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }
         return (status == 400 || status == 422) && type.equals("validation")
-                ? new Declined("error_" + code, FINAL.contains(code) ? null : ReviewReason.REFUSAL_UNCLEAR, false)
+                ? new Declined("error_" + code, FINAL_CODES.contains(code) ? null : ReviewReason.REFUSAL_UNCLEAR, false)
                 : unknown;
     }
 }

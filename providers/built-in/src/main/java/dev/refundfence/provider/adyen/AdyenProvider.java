@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /** Adyen as a provider. {@code docs/providers/adyen.md} describes its settings. */
 public final class AdyenProvider extends BuiltInProvider {
 
-    private static final URI TEST = URI.create("https://checkout-test.adyen.com");
+    private static final URI TEST_BASE_URL = URI.create("https://checkout-test.adyen.com");
 
     // Adyen has no look-up. After a lost reply we can only resend, and only a webhook tells the result, so the webhook
     // must count as proof.
@@ -40,33 +40,33 @@ public final class AdyenProvider extends BuiltInProvider {
     private static final Pattern ACCOUNT = Pattern.compile("[A-Za-z0-9_.-]{1,80}/(test|live)");
 
     public AdyenProvider() {
-        super("adyen", CONTRACT, TEST);
+        super("adyen", CONTRACT, TEST_BASE_URL);
     }
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (!settings.get("api-key").matches("[!-~]{10,500}")) {
-            faults.add("api-key must be the key of an API credential from Adyen's Customer Area");
+            errors.add("api-key must be the key of an API credential from Adyen's Customer Area");
         }
         String host = settings.baseUrl().getHost();
         if (!ACCOUNT.matcher(settings.account()).matches()) {
-            faults.add("account must be the merchant account and its mode, for example ShopECOM/test or ShopECOM/live");
-        } else if (isLive(settings) ? host.equals(TEST.getHost()) : host.endsWith("-live.adyenpayments.com")) {
-            faults.add("base-url must be of the account's mode: " + TEST
+            errors.add("account must be the merchant account and its mode, for example ShopECOM/test or ShopECOM/live");
+        } else if (isLive(settings) ? host.equals(TEST_BASE_URL.getHost()) : host.endsWith("-live.adyenpayments.com")) {
+            errors.add("base-url must be of the account's mode: " + TEST_BASE_URL
                     + ", or https://PREFIX-checkout-live.adyenpayments.com/checkout with your live prefix");
         }
         if (settings.webhookSecrets().isEmpty()) {
-            faults.add(
+            errors.add(
                     "webhook-secrets must have the webhook's HMAC key, because Adyen tells a result in no other way");
         }
         // Basic authentication is required because the signature covers neither the mode (test or live) nor the event's
         // date, which decides which result of a dispute is the latest.
         if (settings.get("webhook-user").isEmpty()
                 || settings.get("webhook-password").isEmpty()) {
-            faults.add("webhook-user and webhook-password must be those of the webhook's basic authentication");
+            errors.add("webhook-user and webhook-password must be those of the webhook's basic authentication");
         }
-        return faults;
+        return errors;
     }
 
     @Override
@@ -86,7 +86,7 @@ public final class AdyenProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return !isLive(settings) && (settings.baseUrl().getHost().equals(TEST.getHost()) || settings.isLocal());
+        return !isLive(settings) && (settings.baseUrl().getHost().equals(TEST_BASE_URL.getHost()) || settings.isLocal());
     }
 
     static boolean isLive(ProviderSettings settings) {

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  */
 final class AdyenWebhooks implements WebhookReader {
 
-    private static final List<String> SIGNED = List.of(
+    private static final List<String> SIGNED_FIELDS = List.of(
             "pspReference",
             "originalReference",
             "merchantAccountCode",
@@ -77,7 +77,7 @@ final class AdyenWebhooks implements WebhookReader {
                             "it has no notificationItems: in Adyen's Customer Area, choose a Standard webhook");
         }
         List<WebhookMessage> messages = wrappers.stream()
-                .map(wrapper -> verified(wrapper.object("NotificationRequestItem"), webhook.scalar("live")))
+                .map(wrapper -> verifyItem(wrapper.object("NotificationRequestItem"), webhook.scalar("live")))
                 .toList();
         return messages.stream().filter(Forged.class::isInstance).findFirst().orElseGet(() -> new Batch(messages));
     }
@@ -86,7 +86,7 @@ final class AdyenWebhooks implements WebhookReader {
      * Checks an item's signature. An item that we ignore anyway is acknowledged even with a bad signature, because
      * Adyen holds all later events back while one is rejected.
      */
-    private WebhookMessage verified(Json item, String mode) {
+    private WebhookMessage verifyItem(Json item, String mode) {
         WebhookMessage message = message(item, mode);
         if (isSigned(item)) {
             return message;
@@ -116,7 +116,7 @@ final class AdyenWebhooks implements WebhookReader {
     }
 
     private boolean isSigned(Json item) {
-        String signed = SIGNED.stream()
+        String signed = SIGNED_FIELDS.stream()
                 .map(field -> item.scalar(field.split("\\.", -1)))
                 .collect(Collectors.joining(":"));
         return Hmac.matches(

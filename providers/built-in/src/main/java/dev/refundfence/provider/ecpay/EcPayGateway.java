@@ -20,13 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** ECPay's adapter, for the card calls of its all-in-one API. It only refunds, and never voids or captures. Thread-safe. */
 final class EcPayGateway extends HttpGateway {
 
-    private static final int MOST_REMEMBERED = 10_000;
+    private static final int MAX_CONFIRMED_TRADES = 10_000;
 
     /**
      * HTTP statuses which mean that ECPay's JSON API is closed to this merchant, or unknown to a proxy. A retry would
      * change neither.
      */
-    private static final Set<Integer> NOT_OFFERED = Set.of(400, 401, 404, 405);
+    private static final Set<Integer> JSON_API_UNAVAILABLE = Set.of(400, 401, 404, 405);
 
     private static final String UNCONFIRMED = "ECPay does not say whether the payment's gwsr belongs to its"
             + " MerchantTradeNo; send the refund only if ECPay's dashboard shows both on one order";
@@ -49,19 +49,19 @@ final class EcPayGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder order) {
-        EcPayTrade trade = EcPayTrade.of(order.providerPaymentId());
+    public String render(CallOrder call) {
+        EcPayTrade trade = EcPayTrade.of(call.providerPaymentId());
         return EcPayForm.text(Map.of(
                 "Action", "R",
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TradeNo", trade.tradeNo(),
-                "TotalAmount", Long.toString(WholeDollars.of(order.amount()))));
+                "TotalAmount", Long.toString(WholeDollars.of(call.amount()))));
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        String stored = storedRequest(order);
-        EcPayTrade trade = EcPayTrade.of(order.providerPaymentId());
+    public ProviderResult send(CallOrder call) {
+        String stored = storedRequest(call);
+        EcPayTrade trade = EcPayTrade.of(call.providerPaymentId());
         return EcPayReplies.toSend(
                 settings.get("merchant-id"), trade, post("/CreditDetail/DoAction", EcPayForm.fields(stored)));
     }
@@ -83,7 +83,7 @@ final class EcPayGateway extends HttpGateway {
         }
         try {
             return new PaymentResult(
-                    confirm(trade, registered)
+                    confirmGwsr(trade, registered)
                             ? shown
                             : new PaymentRead.Shown(
                                     shown.captured(), UNCONFIRMED, false, shown.refunds(), null, shown.total()));
@@ -97,7 +97,7 @@ final class EcPayGateway extends HttpGateway {
      * watch the wrong payment, and a paid refund would look unpaid after a lost reply. Returns false if ECPay names no
      * gwsr for the order, and throws if it names another or does not answer.
      */
-    private boolean confirm(EcPayTrade trade, Money registered) throws UnreadPaymentException {
+    private boolean confirmGwsr(EcPayTrade trade, Money registered) throws UnreadPaymentException {
         Map<String, String> fields = Map.of(
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TimeStamp", Long.toString(Instant.now().getEpochSecond()));
@@ -110,7 +110,7 @@ final class EcPayGateway extends HttpGateway {
         if (!gwsr.equals(trade.gwsr())) {
             throw EcPayOrder.misregistered("ECPay shows another gwsr for the payment's MerchantTradeNo");
         }
-        if (confirmed.size() >= MOST_REMEMBERED) {
+        if (confirmed.size() >= MAX_CONFIRMED_TRADES) {
             confirmed.clear();
         }
         confirmed.add(trade);
@@ -118,16 +118,16 @@ final class EcPayGateway extends HttpGateway {
     }
 
     private String gwsrInCardDetail(EcPayTrade trade) throws UnreadPaymentException {
-        var call = new EcPayCardDetail(settings);
+        var cardDetail = new EcPayCardDetail(settings);
         HttpResult result = http.exchange(
-                HttpRequest.newBuilder(call.address())
+                HttpRequest.newBuilder(cardDetail.address())
                         .header("Content-Type", "application/json")
                         .header("User-Agent", "refund-fence"),
                 "POST",
-                call.request(trade).getBytes(StandardCharsets.UTF_8));
-        return result instanceof HttpResult.Replied reply && NOT_OFFERED.contains(reply.status())
+                cardDetail.request(trade).getBytes(StandardCharsets.UTF_8));
+        return result instanceof HttpResult.Replied reply && JSON_API_UNAVAILABLE.contains(reply.status())
                 ? ""
-                : call.gwsr(UnreadPaymentException.body(result, EcPayReplies::lockOut));
+                : cardDetail.gwsr(UnreadPaymentException.body(result, EcPayReplies::lockOut));
     }
 
     private HttpResult post(String path, Map<String, String> fields) {

@@ -46,22 +46,22 @@ public final class EcPayProvider extends BuiltInProvider {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (!settings.get("merchant-id").matches("[0-9]{1,10}")) {
-            faults.add("merchant-id must be the MerchantID from ECPay's dashboard, of up to 10 digits");
+            errors.add("merchant-id must be the MerchantID from ECPay's dashboard, of up to 10 digits");
         } else {
-            settings.accountFault("merchant-id", STAGING).ifPresent(faults::add);
+            settings.accountFault("merchant-id", STAGING).ifPresent(errors::add);
         }
         if (!settings.get("hash-key").matches("\\p{Graph}{16}")) {
-            faults.add("hash-key must be the HashKey for payments from ECPay's dashboard, of 16 characters");
+            errors.add("hash-key must be the HashKey for payments from ECPay's dashboard, of 16 characters");
         }
         if (!settings.get("hash-iv").matches("\\p{Graph}{16}")) {
-            faults.add("hash-iv must be the HashIV for payments from ECPay's dashboard, of 16 characters");
+            errors.add("hash-iv must be the HashIV for payments from ECPay's dashboard, of 16 characters");
         }
         if (!settings.get("credit-check-code").matches("[0-9]{1,20}")) {
-            faults.add("credit-check-code must be the digits of the CreditCheckCode (商家檢查碼) from ECPay's dashboard");
+            errors.add("credit-check-code must be the digits of the CreditCheckCode (商家檢查碼) from ECPay's dashboard");
         }
-        return faults;
+        return errors;
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record LedgerBody(Json json, String text) {
 
     // The fields stored as evidence. The wallet's balance is left out as personal data.
-    private static final List<String> KEPT = List.of(
+    private static final List<String> EVIDENCE_FIELDS = List.of(
             "op",
             "status",
             "tx_id",
@@ -124,7 +124,7 @@ record LedgerBody(Json json, String text) {
 
     private String payload() {
         // A body that is no JSON object, such as a proxy's error page, is stored as it came.
-        return Bounded.excerpt(json.has() ? json.retain(KEPT).whole() : text);
+        return Bounded.excerpt(json.has() ? json.retain(EVIDENCE_FIELDS).whole() : text);
     }
 
     private boolean hasText(String... fields) {

@@ -55,44 +55,44 @@ public final class LedgerGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id; see {@link LedgerPayment}. */
     @Override
-    public String render(CallOrder order) {
-        LedgerPayment payment = LedgerPayment.of(order.providerPaymentId());
+    public String render(CallOrder call) {
+        LedgerPayment payment = LedgerPayment.of(call.providerPaymentId());
         // Fields keep their insertion order, so the same refund gives the same bytes.
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("ref_tx", payment.debitTx())
                 .put("account_id", payment.accountId())
-                .put("amount_minor", order.amount().minor())
-                .put("currency", order.amount().currency())
+                .put("amount_minor", call.amount().minor())
+                .put("currency", call.amount().currency())
                 .toString();
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        byte[] body = storedRequest(order).getBytes(StandardCharsets.UTF_8);
-        URI refunds = at("refunds");
-        String key = order.providerKey().value();
+    public ProviderResult send(CallOrder call) {
+        byte[] body = storedRequest(call).getBytes(StandardCharsets.UTF_8);
+        URI refunds = url("refunds");
+        String key = call.providerKey().value();
         HttpRequest.Builder refund = signed(refunds, Signable.of("POST", refunds, body, key))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", key);
-        return LedgerReplies.toSend(order, http.exchange(refund, "POST", body));
+        return LedgerReplies.toSend(call, http.exchange(refund, "POST", body));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder order, Way way) {
+    public ProviderResult lookUp(CallOrder call, Way way) {
         return switch (way) {
             case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
             // Our key is the ledger's own id of the entry.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
                 LedgerReplies.toLookUp(
-                        order, get(at("transactions/" + order.providerKey().value())));
+                        call, get(url("transactions/" + call.providerKey().value())));
             case LIST_BY_PAYMENT -> {
-                String debit = LedgerPayment.of(order.providerPaymentId()).debitTx();
+                String debit = LedgerPayment.of(call.providerPaymentId()).debitTx();
                 String list = "debits/" + debit + "/refunds?limit=" + LARGEST_PAGE;
                 yield LedgerReplies.fromList(
-                        order,
+                        call,
                         contract().lookup().maxRequests(),
-                        cursor -> get(at(list
+                        cursor -> get(url(list
                                 + cursor.map(after -> "&cursor=" + URLEncoder.encode(after, StandardCharsets.UTF_8))
                                         .orElse(""))));
             }
@@ -102,7 +102,7 @@ public final class LedgerGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return isTxId(providerRefundId)
-                ? LedgerReplies.toFind(providerRefundId, get(at("transactions/" + providerRefundId)))
+                ? LedgerReplies.toFind(providerRefundId, get(url("transactions/" + providerRefundId)))
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
     }
 
@@ -110,7 +110,7 @@ public final class LedgerGateway extends HttpGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
-        Replied reply = get(at("transactions/" + payment.debitTx())) instanceof Replied any ? any : null;
+        Replied reply = get(url("transactions/" + payment.debitTx())) instanceof Replied any ? any : null;
         LedgerBody body = LedgerBody.of(reply == null ? "" : reply.body());
         LedgerEntry debit = reply != null && reply.status() == 200 ? body.entry() : null;
         if (debit == null
@@ -144,7 +144,7 @@ public final class LedgerGateway extends HttpGateway {
         return TX_ID.matcher(text).matches();
     }
 
-    private URI at(String path) {
+    private URI url(String path) {
         return URI.create(settings.baseUrl() + "/ledger/v1/" + path);
     }
 

@@ -24,15 +24,15 @@ public final class LedgerProvider extends BuiltInProvider {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (settings.get("secret").getBytes(StandardCharsets.UTF_8).length < SigningSecret.MIN_BYTES) {
-            faults.add("secret must be the secret shared with the provider, of at least " + SigningSecret.MIN_BYTES
+            errors.add("secret must be the secret shared with the provider, of at least " + SigningSecret.MIN_BYTES
                     + " bytes; make one with: openssl rand -hex 32");
         }
         if (!Scope.isValid(client(settings))) {
-            faults.add("client must be 1 to 64 characters of a-z 0-9 -");
+            errors.add("client must be 1 to 64 characters of a-z 0-9 -");
         }
-        return faults;
+        return errors;
     }
 
     @Override

@@ -52,7 +52,7 @@ final class LedgerReplies {
     private static final Set<String> REFUSED_ENTRIES =
             Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE", "ALREADY_SETTLED", "INSUFFICIENT_FUNDS");
 
-    private static final Set<String> SAY_MONEY_LEFT = Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
+    private static final Set<String> ALREADY_REFUNDED_STATUSES = Set.of("NOTHING_TO_REFUND", "EXCEEDS_REFUNDABLE");
     private static final Set<String> REFUSED_REQUESTS = Set.of(
             "ref_tx_invalid",
             "currency_invalid",
@@ -66,25 +66,25 @@ final class LedgerReplies {
     private static final Set<String> REJECTED_UNPROCESSED =
             Set.of("signature_missing", "signature_invalid", "signature_expired", "rate_limited");
 
-    private final CallOrder order;
+    private final CallOrder call;
     private final NextAction action;
 
-    private LedgerReplies(CallOrder order, NextAction action) {
-        this.order = order;
+    private LedgerReplies(CallOrder call, NextAction action) {
+        this.call = call;
         this.action = action;
     }
 
-    static ProviderResult toSend(CallOrder order, HttpResult http) {
-        return new LedgerReplies(order, NextAction.SEND).read(http);
+    static ProviderResult toSend(CallOrder call, HttpResult http) {
+        return new LedgerReplies(call, NextAction.SEND).read(http);
     }
 
-    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
-        return new LedgerReplies(order, NextAction.RECONCILE).read(http);
+    static ProviderResult toLookUp(CallOrder call, HttpResult http) {
+        return new LedgerReplies(call, NextAction.RECONCILE).read(http);
     }
 
     /** A webhook or a list item is interpreted like the reply to a look-up. */
-    static ProviderOutcome toEvent(CallOrder order, LedgerBody event) {
-        return new LedgerReplies(order, NextAction.RECONCILE).ofEntry(event);
+    static ProviderOutcome toEvent(CallOrder call, LedgerBody event) {
+        return new LedgerReplies(call, NextAction.RECONCILE).entryOutcome(event);
     }
 
     /** The entry in {@code body} as an event with that id; null if it is no readable entry. */
@@ -95,7 +95,7 @@ final class LedgerReplies {
                 : new ProviderEvent(
                         id,
                         new ProviderEvent.About(entry.txId(), null),
-                        order -> toEvent(order, body),
+                        call -> toEvent(call, body),
                         body.webhookReply(),
                         reported(entry, body.eventTime()));
     }
@@ -144,25 +144,25 @@ final class LedgerReplies {
                 new ProviderResult(
                         reply.status() == 404 && body.code().equals("not_found")
                                 ? new NotFound("by its id")
-                                : unexplained(reply.status(), body),
+                                : unknownOutcome(reply.status(), body),
                         null);
         };
     }
 
     /** Why a debit could not be read. {@code reply} is null if there was none. */
     static NotSent unread(@Nullable Replied reply, LedgerBody body) {
-        return reply != null && ofRejected(reply, body) instanceof NotSent rejected
+        return reply != null && rejectionOutcome(reply, body) instanceof NotSent rejected
                 ? rejected
                 : new NotSent("the debit could not be read");
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
-    static ProviderResult fromList(CallOrder order, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult fromList(CallOrder call, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return Listing.read(
-                order, maxRequests, fetch, body -> page(order, LedgerBody.of(body)), http -> toLookUp(order, http));
+                call, maxRequests, fetch, body -> page(call, LedgerBody.of(body)), http -> toLookUp(call, http));
     }
 
-    private static Listing.Page page(CallOrder order, LedgerBody body) {
+    private static Listing.Page page(CallOrder call, LedgerBody body) {
         List<LedgerBody> items = body.items();
         if (items == null) {
             return Listing.Page.unreadable(body.reply(200));
@@ -174,13 +174,13 @@ final class LedgerReplies {
                 return Listing.Page.unreadable(body.reply(200));
             }
             // An entry under another key is never our evidence, even if its id was recorded for our refund.
-            Reply evidence = entry.txId().equals(order.providerKey().value()) ? item.reply(200) : null;
+            Reply evidence = entry.txId().equals(call.providerKey().value()) ? item.reply(200) : null;
             refunds.add(new ListedRefund(
                     entry.txId(),
                     entry.txId(),
                     entry.amount(),
                     null,
-                    toEvent(order, item),
+                    toEvent(call, item),
                     evidence,
                     report(entry.txId(), item)));
         }
@@ -192,8 +192,8 @@ final class LedgerReplies {
             LedgerBody body = LedgerBody.of(reply.body());
             // The refusal does not say how much was refunded, and the debit may have taken nothing. A hint of zero only
             // makes us list the debit's refunds.
-            PaymentHint hint = SAY_MONEY_LEFT.contains(body.string("status"))
-                    ? new PaymentHint(List.of(), new Money(0, order.amount().currency()))
+            PaymentHint hint = ALREADY_REFUNDED_STATUSES.contains(body.string("status"))
+                    ? new PaymentHint(List.of(), new Money(0, call.amount().currency()))
                     : null;
             return new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint))
                     .withReason(body.string("detail"));
@@ -202,11 +202,11 @@ final class LedgerReplies {
 
     private ProviderOutcome outcome(Replied reply, LedgerBody body) {
         return switch (reply.status()) {
-            case 200, 201, 202 -> ofEntry(body);
-            case 401, 403, 429 -> ofRejected(reply, body);
-            case 404 -> ofMissing(body);
-            case 422 -> ofRefusedRequest(body);
-            default -> unexplained(reply.status(), body);
+            case 200, 201, 202 -> entryOutcome(body);
+            case 401, 403, 429 -> rejectionOutcome(reply, body);
+            case 404 -> notFoundOutcome(body);
+            case 422 -> invalidRequestOutcome(body);
+            default -> unknownOutcome(reply.status(), body);
         };
     }
 
@@ -214,9 +214,9 @@ final class LedgerReplies {
      * Only a rejection by the ledger itself proves that nothing was booked. A proxy may have forwarded the request and rejected
      * the reply, and {@code replayed_request} means that a copy of the request was accepted.
      */
-    private static ProviderOutcome ofRejected(Replied reply, LedgerBody body) {
+    private static ProviderOutcome rejectionOutcome(Replied reply, LedgerBody body) {
         if (!REJECTED_UNPROCESSED.contains(body.code())) {
-            return unexplained(reply.status(), body);
+            return unknownOutcome(reply.status(), body);
         }
         return reply.status() == 429
                 ? new NotSent("rate_limited", reply.retryAfter())
@@ -224,17 +224,17 @@ final class LedgerReplies {
     }
 
     /** Only the ledger's own code counts: a proxy's 404 says nothing about the entry. */
-    private ProviderOutcome ofMissing(LedgerBody body) {
+    private ProviderOutcome notFoundOutcome(LedgerBody body) {
         boolean isFromLedger = action == NextAction.RECONCILE && body.code().equals("not_found");
-        return isFromLedger ? new NotFound("by our key") : unexplained(404, body);
+        return isFromLedger ? new NotFound("by our key") : unknownOutcome(404, body);
     }
 
-    private ProviderOutcome ofRefusedRequest(LedgerBody body) {
+    private ProviderOutcome invalidRequestOutcome(LedgerBody body) {
         boolean refused = action == NextAction.SEND && REFUSED_REQUESTS.contains(body.code());
-        return refused ? new Declined(body.code()) : unexplained(422, body);
+        return refused ? new Declined(body.code()) : unknownOutcome(422, body);
     }
 
-    private ProviderOutcome ofEntry(LedgerBody body) {
+    private ProviderOutcome entryOutcome(LedgerBody body) {
         LedgerEntry entry = body.entry();
         if (entry == null) {
             return new Unknown("unreadable_answer");
@@ -246,7 +246,7 @@ final class LedgerReplies {
         boolean isOk = entry.status().equals("OK");
         String code = isOk ? "nothing_to_refund" : entry.status().toLowerCase(Locale.ROOT);
         ProviderOutcome outcome = entry.shown(status, status == ReportedRefund.Status.UNKNOWN ? entry.status() : code)
-                .comparedWith(order);
+                .comparedWith(call);
         // A refund that the ledger had accepted is Failed and not Declined, even in the reply to a resend.
         boolean isRefusal = action == NextAction.SEND && (isOk || REFUSED_ENTRIES.contains(entry.status()));
         return switch (outcome) {
@@ -262,7 +262,7 @@ final class LedgerReplies {
         return new Mismatch("refunded_minor " + entry.refundedMinor());
     }
 
-    private static Unknown unexplained(int status, LedgerBody body) {
+    private static Unknown unknownOutcome(int status, LedgerBody body) {
         String code = body.code();
         return new Unknown("http_" + status + (code.isEmpty() ? "" : "_" + code));
     }

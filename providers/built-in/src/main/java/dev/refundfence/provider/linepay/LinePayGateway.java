@@ -42,16 +42,16 @@ final class LinePayGateway extends HttpGateway {
 
     // A request without the amount would refund all that is left.
     @Override
-    public String render(CallOrder order) {
-        requirePaymentId(order.providerPaymentId());
-        return "{\"refundAmount\":" + WholeDollars.of(order.amount()) + "}";
+    public String render(CallOrder call) {
+        requirePaymentId(call.providerPaymentId());
+        return "{\"refundAmount\":" + WholeDollars.of(call.amount()) + "}";
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        String body = storedRequest(order);
-        requirePaymentId(order.providerPaymentId());
-        String path = PAYMENTS + "/" + order.providerPaymentId() + "/refund";
+    public ProviderResult send(CallOrder call) {
+        String body = storedRequest(call);
+        requirePaymentId(call.providerPaymentId());
+        String path = PAYMENTS + "/" + call.providerPaymentId() + "/refund";
         HttpResult result = http.exchange(signed(settings.request(path), path, body), "POST", body.getBytes(UTF_8));
         return ProviderResult.of(result, LinePayReplies::toSend);
     }

@@ -40,17 +40,17 @@ public final class LinePayProvider extends BuiltInProvider {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         String channel = settings.get(CHANNEL_ID);
         if (!channel.matches("[0-9]{1,20}")) {
-            faults.add("channel-id must be the Channel ID from LINE Pay's merchant centre, which has only digits");
+            errors.add("channel-id must be the Channel ID from LINE Pay's merchant centre, which has only digits");
         } else {
-            settings.accountFault(CHANNEL_ID, SANDBOX).ifPresent(faults::add);
+            settings.accountFault(CHANNEL_ID, SANDBOX).ifPresent(errors::add);
         }
         if (!settings.get(CHANNEL_SECRET).matches("[!-~]{1,255}")) {
-            faults.add("channel-secret must be the Channel Secret Key from LINE Pay's merchant centre, without spaces");
+            errors.add("channel-secret must be the Channel Secret Key from LINE Pay's merchant centre, without spaces");
         }
-        return faults;
+        return errors;
     }
 
     @Override

@@ -55,19 +55,19 @@ final class MollieGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder order) {
-        return body(order, RefundLabels.of(order, settings));
+    public String render(CallOrder call) {
+        return body(call, RefundLabels.of(call, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder order, String stored) {
-        return RefundLabels.underAnySettings(order)
-                .anyMatch(labels -> body(order, labels).equals(stored));
+    public boolean isRequestFor(CallOrder call, String stored) {
+        return RefundLabels.underAnySettings(call)
+                .anyMatch(labels -> body(call, labels).equals(stored));
     }
 
-    private String body(CallOrder order, RefundLabels labels) {
-        requirePaymentId(order.providerPaymentId());
-        Money amount = order.amount();
+    private String body(CallOrder call, RefundLabels labels) {
+        requirePaymentId(call.providerPaymentId());
+        Money amount = call.amount();
         String orderNumber = labels.orderNumber(LONGEST_ORDER_NUMBER);
         String description =
                 orderNumber + (orderNumber.isEmpty() || labels.reason().isEmpty() ? "" : ": ") + labels.reason();
@@ -77,35 +77,35 @@ final class MollieGateway extends HttpGateway {
                         BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
                                 .toPlainString(),
                         MollieRefund.KEY,
-                        order.providerKey(),
+                        call.providerKey(),
                         Json.optionalField("order_number", orderNumber),
                         Json.optionalField("description", Bounded.text(description, LONGEST_DESCRIPTION)));
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        String body = storedRequest(order);
-        HttpRequest.Builder post = request(payment(order.providerPaymentId()) + "/refunds")
+    public ProviderResult send(CallOrder call) {
+        String body = storedRequest(call);
+        HttpRequest.Builder post = request(payment(call.providerPaymentId()) + "/refunds")
                 .header("Content-Type", "application/json")
-                .header("Idempotency-Key", order.providerKey().value());
-        return MollieReplies.toSend(order, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
+                .header("Idempotency-Key", call.providerKey().value());
+        return MollieReplies.toSend(call, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder order, Way way) {
-        String payment = payment(order.providerPaymentId());
+    public ProviderResult lookUp(CallOrder call, Way way) {
+        String payment = payment(call.providerPaymentId());
         if (way != Way.PROVIDER_ID) {
             return Listing.read(
-                    order,
+                    call,
                     contract().lookup().maxRequests(),
                     from -> get(page(payment, from)),
-                    body -> MollieReplies.page(order, body),
-                    error -> MollieReplies.toLookUp(order, error));
+                    body -> MollieReplies.page(call, body),
+                    error -> MollieReplies.toLookUp(call, error));
         }
-        String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
+        String id = Objects.requireNonNull(call.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return MollieRefund.ID.matcher(id).matches()
-                ? MollieReplies.toLookUpById(order, get(payment + "/refunds/" + id))
+                ? MollieReplies.toLookUpById(call, get(payment + "/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
@@ -123,13 +123,13 @@ final class MollieGateway extends HttpGateway {
                 || !MollieRefund.PAYMENT_ID.matcher(presumedPaymentId).matches()) {
             return find(providerRefundId);
         }
-        ProviderResult below = MollieReplies.toFindInPayment(
+        ProviderResult inPayment = MollieReplies.toFindInPayment(
                 providerRefundId, get(payment(presumedPaymentId) + "/refunds/" + providerRefundId));
-        if (!(below.outcome() instanceof NotFound)) {
-            return below;
+        if (!(inPayment.outcome() instanceof NotFound)) {
+            return inPayment;
         }
         ProviderResult anywhere = find(providerRefundId);
-        return anywhere.reports().isEmpty() ? below : anywhere;
+        return anywhere.reports().isEmpty() ? inPayment : anywhere;
     }
 
     @Override
@@ -147,8 +147,8 @@ final class MollieGateway extends HttpGateway {
             String path = payment(query.providerPaymentId());
             Json payment = fetchPayment(query.providerPaymentId());
             Money captured = captured(payment);
-            Money refunded = optional(payment, "amountRefunded", captured);
-            long chargedBack = optional(payment, "amountChargedBack", captured).minor();
+            Money refunded = amountOrZero(payment, "amountRefunded", captured);
+            long chargedBack = amountOrZero(payment, "amountChargedBack", captured).minor();
             boolean wasChargedBack = chargedBack > 0;
             total = new PaymentHint(List.of(query.providerPaymentId()), wasChargedBack ? null : refunded);
             if (wasChargedBack || payment.has("_links", "chargebacks") || query.key() == null) {
@@ -166,7 +166,7 @@ final class MollieGateway extends HttpGateway {
             if (refunded.minor() > 0) {
                 // Read the total again. A refund made after the first total could hide one of the same amount that the
                 // list still lacks, but the later total includes both.
-                Money later = optional(fetch(path), "amountRefunded", captured);
+                Money later = amountOrZero(fetch(path), "amountRefunded", captured);
                 refunded = later.minor() > refunded.minor() ? later : refunded;
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
@@ -202,7 +202,7 @@ final class MollieGateway extends HttpGateway {
         };
     }
 
-    private static Money optional(Json payment, String field, Money captured) throws UnreadPaymentException {
+    private static Money amountOrZero(Json payment, String field, Money captured) throws UnreadPaymentException {
         return payment.has(field) ? required(MollieRefund.amount(payment, field)) : new Money(0, captured.currency());
     }
 

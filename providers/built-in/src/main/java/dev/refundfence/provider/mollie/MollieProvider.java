@@ -47,14 +47,14 @@ public final class MollieProvider extends BuiltInProvider {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (!KEY.matcher(settings.get("api-key")).matches()) {
-            faults.add("api-key must be the API key of a website profile, live_… or test_…");
+            errors.add("api-key must be the API key of a website profile, live_… or test_…");
         } else if (!settings.account().matches(".+/" + mode(settings))) {
-            faults.add("account must name the website profile and end with the key's mode, for example pfl_1A2b3C/"
+            errors.add("account must name the website profile and end with the key's mode, for example pfl_1A2b3C/"
                     + mode(settings));
         }
-        return faults;
+        return errors;
     }
 
     @Override

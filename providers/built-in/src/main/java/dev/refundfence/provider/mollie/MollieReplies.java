@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class MollieReplies {
 
     /** Mollie refuses a second refund of one amount and payment for this long, even under another key. */
-    private static final Duration DUPLICATES_FOR = Duration.ofHours(1);
+    private static final Duration DUPLICATE_WINDOW = Duration.ofHours(1);
 
     private static final Pattern DUPLICATE = Pattern.compile("(?i)duplicate refund");
-    private static final Pattern MONEY_LEFT =
+    private static final Pattern REFUNDED_OR_CHARGED_BACK =
             Pattern.compile("(?i)already (been )?(fully )?refunded|charged back|chargeback");
 
     private static final Pattern LOW_BALANCE = Pattern.compile(
@@ -38,21 +38,21 @@ final class MollieReplies {
 
     private MollieReplies() {}
 
-    static ProviderResult toSend(CallOrder order, HttpResult http) {
+    static ProviderResult toSend(CallOrder call, HttpResult http) {
         return ProviderResult.of(http, reply -> {
             Json body = Json.of(reply.body());
             String detail = body.string("detail");
-            return switch (ownStatus(reply)) {
+            return switch (mollieErrorStatus(reply)) {
                 case 409 ->
                     DUPLICATE.matcher(detail).find()
                             ? error(
                                     new NotSent(
                                             StopReason.ASKED_TO_WAIT,
                                             "Mollie takes an equal refund of one payment only after an hour",
-                                            DUPLICATES_FOR),
+                                            DUPLICATE_WINDOW),
                                     reply,
                                     null)
-                            : toLookUp(order, reply);
+                            : toLookUp(call, reply);
                 case 404, 422 ->
                     error(
                             new Declined(
@@ -60,10 +60,10 @@ final class MollieReplies {
                                     reviewReason(reply.status(), detail),
                                     "true".equals(reply.headers().get("idempotent-replayed"))),
                             reply,
-                            MONEY_LEFT.matcher(detail).find()
-                                    ? new PaymentHint(List.of(order.providerPaymentId()), null)
+                            REFUNDED_OR_CHARGED_BACK.matcher(detail).find()
+                                    ? new PaymentHint(List.of(call.providerPaymentId()), null)
                                     : null);
-                default -> toLookUp(order, reply);
+                default -> toLookUp(call, reply);
             };
         });
     }
@@ -72,16 +72,16 @@ final class MollieReplies {
         if (status == 404) {
             return ReviewReason.REFUSED_FOR_NOW;
         }
-        return LOW_BALANCE.matcher(detail).find() && !MONEY_LEFT.matcher(detail).find()
+        return LOW_BALANCE.matcher(detail).find() && !REFUNDED_OR_CHARGED_BACK.matcher(detail).find()
                 ? ReviewReason.INSUFFICIENT_BALANCE
                 : ReviewReason.REFUSAL_UNCLEAR;
     }
 
-    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
+    static ProviderResult toLookUp(CallOrder call, HttpResult http) {
         return ProviderResult.of(http, reply -> {
             MollieRefund refund =
                     reply.status() == 200 || reply.status() == 201 ? MollieRefund.of(Json.of(reply.body())) : null;
-            return refund == null ? withoutRefund(reply) : refund.shown().result(order, refund.evidence());
+            return refund == null ? withoutRefund(reply) : refund.shown().result(call, refund.evidence());
         });
     }
 
@@ -89,10 +89,10 @@ final class MollieReplies {
      * A 404 is "not found" and not a failure. A cancelled refund used to give a 404, but so does an API key of another
      * profile.
      */
-    static ProviderResult toLookUpById(CallOrder order, HttpResult http) {
-        return http instanceof Replied reply && ownStatus(reply) == 404
+    static ProviderResult toLookUpById(CallOrder call, HttpResult http) {
+        return http instanceof Replied reply && mollieErrorStatus(reply) == 404
                 ? error(new NotFound("by its id"), reply, null)
-                : toLookUp(order, http);
+                : toLookUp(call, http);
     }
 
     /** Interprets a page of the account's refunds that was requested to begin with this id. */
@@ -111,11 +111,11 @@ final class MollieReplies {
             if (refund != null) {
                 return ProviderResult.found(id, refund.report());
             }
-            return ownStatus(reply) == 404 ? error(new NotFound("in its payment"), reply, null) : withoutRefund(reply);
+            return mollieErrorStatus(reply) == 404 ? error(new NotFound("in its payment"), reply, null) : withoutRefund(reply);
         });
     }
 
-    static Listing.Page page(CallOrder order, String text) {
+    static Listing.Page page(CallOrder call, String text) {
         Json body = Json.of(text);
         List<MollieRefund> refunds = MollieRefund.onPage(body);
         var reply = new Reply("listed", null, body.keeping("count"));
@@ -124,7 +124,7 @@ final class MollieReplies {
                 : new Listing.Page(
                         reply,
                         refunds.stream()
-                                .map(refund -> refund.shown().listed(order, refund.evidence(), refund.madeAt()))
+                                .map(refund -> refund.shown().listed(call, refund.evidence(), refund.madeAt()))
                                 .toList(),
                         MollieRefund.isLast(body),
                         MollieRefund.next(body));
@@ -132,7 +132,7 @@ final class MollieReplies {
 
     /** Why a payment cannot be read, if the error is Mollie's own and known; else null. */
     static @Nullable NotSent toRead(Replied reply) {
-        return ownStatus(reply) == 404
+        return mollieErrorStatus(reply) == 404
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
                         "Mollie does not know the payment; its id is wrong, or the API key is of another profile",
@@ -147,7 +147,7 @@ final class MollieReplies {
     }
 
     private static @Nullable NotSent rejection(Replied reply) {
-        return switch (ownStatus(reply)) {
+        return switch (mollieErrorStatus(reply)) {
             case 401 -> new NotSent(StopReason.CREDENTIALS_REFUSED);
             case 429 -> new NotSent("rate_limited", reply.retryAfter());
             case 503 -> new NotSent("unavailable", reply.retryAfter());
@@ -156,7 +156,7 @@ final class MollieReplies {
     }
 
     /** The status of an error that Mollie itself has written; else zero. A proxy may forward a request and then reject the reply. */
-    private static int ownStatus(Replied reply) {
+    private static int mollieErrorStatus(Replied reply) {
         Json body = Json.of(reply.body());
         // Any server's error may have status, title and detail (RFC 9457). Only Mollie's also has the HAL content type
         // or a link to Mollie's documentation.

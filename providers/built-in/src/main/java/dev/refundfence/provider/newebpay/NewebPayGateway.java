@@ -35,26 +35,26 @@ final class NewebPayGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder order) {
-        NewebPayTrade trade = trade(order.providerPaymentId());
+    public String render(CallOrder call) {
+        NewebPayTrade trade = trade(call.providerPaymentId());
         // CloseType 2 refunds. CloseType 1 would capture the payment.
         return "Amt=%s&MerchantOrderNo=%s&TradeNo=%s&IndexType=1&CloseType=2"
-                .formatted(WholeDollars.of(order.amount()), trade.orderNo(), trade.tradeNo());
+                .formatted(WholeDollars.of(call.amount()), trade.orderNo(), trade.tradeNo());
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        return send(order, Sending.now());
+    public ProviderResult send(CallOrder call) {
+        return send(call, Sending.now());
     }
 
     @Override
-    public ProviderResult send(CallOrder order, Sending sending) {
-        String stored = storedRequest(order);
-        NewebPayTrade trade = trade(order.providerPaymentId());
+    public ProviderResult send(CallOrder call, Sending sending) {
+        String stored = storedRequest(call);
+        NewebPayTrade trade = trade(call.providerPaymentId());
         String form = "RespondType=JSON&Version=1.1&" + stored + "&TimeStamp="
                 + sending.begunAt().getEpochSecond();
         String body = "MerchantID_=" + trade.merchantId() + "&PostData_=" + keys.encrypted(form);
-        return NewebPayReplies.toSend(trade, order.amount(), post("/API/CreditCard/Close", body));
+        return NewebPayReplies.toSend(trade, call.amount(), post("/API/CreditCard/Close", body));
     }
 
     @Override

@@ -48,19 +48,19 @@ public final class NewebPayProvider extends BuiltInProvider {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         if (!settings.get("merchant-id").matches("[A-Za-z0-9]{1,20}")) {
-            faults.add("merchant-id must be the shop's MerchantID from NewebPay's dashboard, such as MS…");
+            errors.add("merchant-id must be the shop's MerchantID from NewebPay's dashboard, such as MS…");
         } else {
-            settings.accountFault("merchant-id", STAGING).ifPresent(faults::add);
+            settings.accountFault("merchant-id", STAGING).ifPresent(errors::add);
         }
         if (!settings.get("hash-key").matches("\\p{Graph}{32}")) {
-            faults.add("hash-key must be the shop's HashKey from NewebPay's dashboard, of 32 characters");
+            errors.add("hash-key must be the shop's HashKey from NewebPay's dashboard, of 32 characters");
         }
         if (!settings.get("hash-iv").matches("\\p{Graph}{16}")) {
-            faults.add("hash-iv must be the shop's HashIV from NewebPay's dashboard, of 16 characters");
+            errors.add("hash-iv must be the shop's HashIV from NewebPay's dashboard, of 16 characters");
         }
-        return faults;
+        return errors;
     }
 
     @Override

@@ -19,7 +19,7 @@ final class PayPalApi {
     static final int MAX_BODY_BYTES = 1024 * 1024;
 
     /** A token is renewed this long before it ends, or at half its life, so that the send after a read finds it valid. */
-    private static final Duration MARGIN = Duration.ofMinutes(10);
+    private static final Duration RENEWAL_MARGIN = Duration.ofMinutes(10);
 
     private final ProviderSettings settings;
     private final SingleAttemptHttpClient http;
@@ -87,7 +87,7 @@ final class PayPalApi {
         }
         Duration life =
                 Duration.ofSeconds(Math.clamp(seconds, 0, Duration.ofDays(1).toSeconds()));
-        long renewAfter = Math.max(life.minus(MARGIN).toNanos(), life.toNanos() / 2);
+        long renewAfter = Math.max(life.minus(RENEWAL_MARGIN).toNanos(), life.toNanos() / 2);
         token.set(new Token(body.string("access_token"), now + renewAfter));
         return null;
     }

@@ -32,16 +32,16 @@ final class PayPalCertificates {
             Pattern.compile("(^|,)CN=messageverificationcerts(\\.sandbox)?\\.paypal\\.com(,|$)");
 
     /** The size of the cache. It is ample, because PayPal changes its certificate only every year or two. */
-    private static final int MOST_KEPT = 16;
+    private static final int MAX_CACHED = 16;
 
     /** Limits concurrent fetches, because any forged webhook can name a new certificate and so cause one. */
-    private static final int MOST_FETCHES = 4;
+    private static final int MAX_CONCURRENT_FETCHES = 4;
 
     private final ProviderSettings settings;
     private final SingleAttemptHttpClient http;
     private final String domain;
-    private final Map<String, X509Certificate> kept = new ConcurrentHashMap<>();
-    private final Semaphore fetches = new Semaphore(MOST_FETCHES);
+    private final Map<String, X509Certificate> cache = new ConcurrentHashMap<>();
+    private final Semaphore fetches = new Semaphore(MAX_CONCURRENT_FETCHES);
 
     PayPalCertificates(ProviderSettings settings) {
         this.settings = settings;
@@ -66,20 +66,20 @@ final class PayPalCertificates {
     /** The certificate; null if the API does not serve one of that name now. */
     @Nullable
     X509Certificate get(String name) {
-        if (!kept.containsKey(name) && fetches.tryAcquire()) {
+        if (!cache.containsKey(name) && fetches.tryAcquire()) {
             try {
                 X509Certificate fetched = fetch(name);
                 if (fetched != null) {
-                    if (kept.size() >= MOST_KEPT) {
-                        kept.clear();
+                    if (cache.size() >= MAX_CACHED) {
+                        cache.clear();
                     }
-                    kept.put(name, fetched);
+                    cache.put(name, fetched);
                 }
             } finally {
                 fetches.release();
             }
         }
-        return kept.get(name);
+        return cache.get(name);
     }
 
     private @Nullable X509Certificate fetch(String name) {

@@ -56,27 +56,27 @@ final class PayPalGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that PayPal cannot express. */
     @Override
-    public String render(CallOrder order) {
-        return body(order, RefundLabels.of(order, settings));
+    public String render(CallOrder call) {
+        return body(call, RefundLabels.of(call, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder order, String stored) {
-        return RefundLabels.underAnySettings(order)
-                .anyMatch(labels -> body(order, labels).equals(stored));
+    public boolean isRequestFor(CallOrder call, String stored) {
+        return RefundLabels.underAnySettings(call)
+                .anyMatch(labels -> body(call, labels).equals(stored));
     }
 
-    private String body(CallOrder order, RefundLabels labels) {
-        requirePaymentId(order.providerPaymentId());
-        String currency = order.amount().currency();
-        BigDecimal major = BigDecimal.valueOf(order.amount().minor(), Money.decimals(currency));
+    private String body(CallOrder call, RefundLabels labels) {
+        requirePaymentId(call.providerPaymentId());
+        String currency = call.amount().currency();
+        BigDecimal major = BigDecimal.valueOf(call.amount().minor(), Money.decimals(currency));
         int decimals = PayPalProvider.COARSER_THAN_ISO.getOrDefault(currency, major.scale());
         if (major.stripTrailingZeros().scale() > decimals) {
-            throw new IllegalArgumentException("PayPal cannot express " + order.amount());
+            throw new IllegalArgumentException("PayPal cannot express " + call.amount());
         }
         // PayPal refuses a repeated invoice id, which guards against a double refund. The order number alone would also
         // block that order's second partial refund, so the start of our key is appended.
-        String key = order.providerKey().value();
+        String key = call.providerKey().value();
         String invoiceId = labels.orderNumber().isEmpty()
                 ? key
                 : labels.reference(key.substring(0, KEY_IN_INVOICE_ID), LONGEST_INVOICE_ID);
@@ -91,24 +91,24 @@ final class PayPalGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        HttpRequest.Builder post = settings.request(capture(order.providerPaymentId()) + "/refund")
-                .header("PayPal-Request-Id", order.providerKey().value())
+    public ProviderResult send(CallOrder call) {
+        HttpRequest.Builder post = settings.request(capture(call.providerPaymentId()) + "/refund")
+                .header("PayPal-Request-Id", call.providerKey().value())
                 // Without this header, PayPal's reply has no amount.
                 .header("Prefer", "return=representation");
-        String body = storedRequest(order);
-        return PayPalReplies.toSend(order, api.post(post, body));
+        String body = storedRequest(call);
+        return PayPalReplies.toSend(call, api.post(post, body));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder order, Way way) {
+    public ProviderResult lookUp(CallOrder call, Way way) {
         if (way != Way.PROVIDER_ID) {
-            return lookUpInOrder(order);
+            return lookUpInOrder(call);
         }
-        String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
+        String id = Objects.requireNonNull(call.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return PayPalRefund.ID.matcher(id).matches()
-                ? PayPalReplies.toLookUp(order, api.get("/v2/payments/refunds/" + id))
+                ? PayPalReplies.toLookUp(call, api.get("/v2/payments/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
@@ -123,11 +123,11 @@ final class PayPalGateway extends HttpGateway {
     public FoundPayment findPayment(String id) throws UnreadPaymentException {
         HttpResult http = api.get(capture(id));
         // An order's id has the form of a capture's, so only PayPal can tell which of the two this is.
-        HttpResult order = PayPalReplies.isWithheld(http) ? api.get(PayPalPayment.ORDERS + id) : null;
-        if (order == null || PayPalReplies.isWithheld(order)) {
+        HttpResult asOrder = PayPalReplies.isWithheld(http) ? api.get(PayPalPayment.ORDERS + id) : null;
+        if (asOrder == null || PayPalReplies.isWithheld(asOrder)) {
             return PayPalPayment.found(id, http);
         }
-        String captureId = PayPalPayment.onlyCaptureOf(id, order);
+        String captureId = PayPalPayment.onlyCaptureOf(id, asOrder);
         return PayPalPayment.found(captureId, api.get(capture(captureId)));
     }
 
@@ -162,11 +162,11 @@ final class PayPalGateway extends HttpGateway {
      * Looks our refund up in the PayPal order of its capture, because only an order lists refunds. That is not always
      * possible: a subscription's capture has no order, and PayPal forgets old orders.
      */
-    private ProviderResult lookUpInOrder(CallOrder order) {
+    private ProviderResult lookUpInOrder(CallOrder call) {
         Function<HttpResult, ProviderResult> onError = http -> ProviderResult.of(http, PayPalReplies::withoutRefund);
-        HttpResult http = api.get(capture(order.providerPaymentId()));
+        HttpResult http = api.get(capture(call.providerPaymentId()));
         Json capture = Json.of(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
-        if (!capture.string("id").equals(order.providerPaymentId())) {
+        if (!capture.string("id").equals(call.providerPaymentId())) {
             return onError.apply(http);
         }
         String path = PayPalPayment.orderPath(capture);
@@ -176,7 +176,7 @@ final class PayPalGateway extends HttpGateway {
         HttpResult listed = api.get(path);
         return PayPalReplies.isWithheld(listed)
                 ? noLookUp(capture, "PayPal does not show the capture's order, and only an order lists refunds")
-                : Listing.read(order, 1, first -> listed, body -> page(order, Json.of(body)), onError);
+                : Listing.read(call, 1, first -> listed, body -> page(call, Json.of(body)), onError);
     }
 
     private static ProviderResult noLookUp(Json capture, String why) {
@@ -185,15 +185,15 @@ final class PayPalGateway extends HttpGateway {
                 new Reply("no_order", null, capture.keeping("id", "status")));
     }
 
-    private static Listing.Page page(CallOrder order, Json body) {
-        List<PayPalRefund> refunds = PayPalRefund.inOrder(body, order.providerPaymentId(), order.providerKey());
+    private static Listing.Page page(CallOrder call, Json body) {
+        List<PayPalRefund> refunds = PayPalRefund.inOrder(body, call.providerPaymentId(), call.providerKey());
         var reply = new Reply("listed", null, body.keeping("id", "status"));
         return refunds == null
                 ? Listing.Page.unreadable(reply)
                 : new Listing.Page(
                         reply,
                         refunds.stream()
-                                .map(refund -> refund.shown().listed(order, refund.evidence(), refund.madeAt()))
+                                .map(refund -> refund.shown().listed(call, refund.evidence(), refund.madeAt()))
                                 .toList(),
                         true,
                         Optional.empty());

@@ -35,20 +35,20 @@ final class PayPalPayment {
     static final String ORDERS = "/v2/checkout/orders/";
 
     /** Each dispute takes a request, so the read of a payment with more disputes fails. */
-    private static final int MOST_DISPUTES = 5;
+    private static final int MAX_DISPUTES = 5;
 
     /** Each known refund that the order does not list takes a request. With more, the payment counts as unexplained. */
-    private static final int MOST_UNLISTED_REFUNDS = 20;
+    private static final int MAX_UNLISTED_REFUNDS = 20;
 
     private static final Set<String> UNPAID = Set.of("DECLINED", "FAILED");
-    private static final Set<String> BY_REFUND = Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
+    private static final Set<String> ENDED_BY_REFUND = Set.of("SELLER_ISSUED_REFUND", "PARTIAL_REFUND_OFFER_ACCEPTED");
 
     private final PayPalApi api;
     private final PaymentQuery query;
     private final Supplier<List<String>> knownRefundIds;
     private final List<ProviderEvent> refunds = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
-    private @Nullable PaymentHint seen;
+    private @Nullable PaymentHint totalHint;
     private boolean hasUnclearDispute;
 
     PayPalPayment(PayPalApi api, PaymentQuery query, Supplier<List<String>> knownRefundIds) {
@@ -62,7 +62,7 @@ final class PayPalPayment {
         try {
             read = read(fetch(capturePath, "capture"));
         } catch (UnreadPaymentException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent(), seen);
+            read = new PaymentRead.NoAnswer(missing.notSent(), totalHint);
         }
         return new PaymentResult(read, refunds, disputes);
     }
@@ -121,14 +121,14 @@ final class PayPalPayment {
         }
         String status = capture.string("status");
         // A capture shows no refunded total, so its status gives only a lower bound, in minor units.
-        long least = switch (status) {
+        long minRefunded = switch (status) {
             case "PARTIALLY_REFUNDED" -> 1;
             case "REFUNDED" -> amount.minor();
             default -> 0;
         };
         List<String> ids = List.of(query.providerPaymentId());
         // A partly refunded capture gives a hint of zero, which counts as no money and only asks for another read.
-        seen = least == 0
+        totalHint = minRefunded == 0
                 ? null
                 : new PaymentHint(ids, status.equals("REFUNDED") ? amount : new Money(0, amount.currency()));
         List<PayPalRefund> listed = inOrder(orderPath(capture));
@@ -146,8 +146,8 @@ final class PayPalPayment {
                 .mapToLong(Money::minor)
                 .max()
                 .orElse(0);
-        if (total > least) {
-            seen = new PaymentHint(ids, new Money(total, amount.currency()));
+        if (total > minRefunded) {
+            totalHint = new PaymentHint(ids, new Money(total, amount.currency()));
         }
         listDisputes();
         // PayPal shows a capture as refunded after a chargeback too, so disputed money is deducted from the total.
@@ -158,7 +158,7 @@ final class PayPalPayment {
                 .sum();
         // PARTIALLY_REFUNDED may remain after the only refund has failed. So that status is ignored if the order lists
         // any refund.
-        long byStatus = least == 1 && listed != null && !listed.isEmpty() ? 0 : least;
+        long byStatus = minRefunded == 1 && listed != null && !listed.isEmpty() ? 0 : minRefunded;
         Refunds verdict = Refunds.of(query, refunds, Math.max(byStatus, total) - lost);
         boolean mayLackARefund =
                 listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsTotal));
@@ -170,7 +170,7 @@ final class PayPalPayment {
                 null,
                 isHeld(capture) || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 verdict,
-                verdict == Refunds.UNEXPLAINED ? seen : null);
+                verdict == Refunds.UNEXPLAINED ? totalHint : null);
     }
 
     /** The capture's refunds in its order; null if there is no order, or PayPal does not show it to us. */
@@ -185,7 +185,7 @@ final class PayPalPayment {
     private boolean addKnownRefunds(List<PayPalRefund> found) throws UnreadPaymentException {
         List<String> unlisted = new ArrayList<>(knownRefundIds.get());
         found.forEach(refund -> unlisted.remove(refund.id()));
-        if (unlisted.size() > MOST_UNLISTED_REFUNDS) {
+        if (unlisted.size() > MAX_UNLISTED_REFUNDS) {
             return false;
         }
         int expected = found.size() + unlisted.size();
@@ -214,7 +214,7 @@ final class PayPalPayment {
         require(PayPalRefund.items(page, "links").stream()
                 .noneMatch(link -> link.string("rel").equals("next")));
         List<Json> items = page.has("items") ? required(page.items("items")) : List.of();
-        require(items.size() <= MOST_DISPUTES
+        require(items.size() <= MAX_DISPUTES
                 && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L));
         for (Json item : items) {
             String id = item.string("dispute_id");
@@ -222,11 +222,11 @@ final class PayPalPayment {
             // The list does not show how a dispute ended, so each one is fetched.
             Json dispute = fetch("/v1/customer/disputes/" + id, "dispute");
             require(dispute.string("dispute_id").equals(id));
-            add(id, dispute);
+            addDispute(id, dispute);
         }
     }
 
-    private void add(String id, Json dispute) {
+    private void addDispute(String id, Json dispute) {
         boolean isResolved = dispute.string("status").equals("RESOLVED");
         boolean isInquiry = dispute.string("dispute_life_cycle_stage").equals("INQUIRY");
         if (isInquiry && !isResolved) {
@@ -241,7 +241,7 @@ final class PayPalPayment {
                 .filter(refund -> refund.status() != Status.FAILED && refund.amount() != null)
                 .mapToLong(refund -> Objects.requireNonNull(refund.amount()).minor())
                 .sum();
-        boolean namesARefund = BY_REFUND.contains(outcome.string("outcome_reason"));
+        boolean namesARefund = ENDED_BY_REFUND.contains(outcome.string("outcome_reason"));
         Dispute.Status status = switch (isResolved ? outcome.string("outcome_code") : "OPEN") {
             case "OPEN" -> Dispute.Status.OPEN;
             case "RESOLVED_SELLER_FAVOUR", "CANCELED_BY_BUYER", "DENIED" -> Dispute.Status.WON;
@@ -251,9 +251,9 @@ final class PayPalPayment {
                 if (namesARefund && amount != null && listed >= amount.minor()) {
                     yield Dispute.Status.WON;
                 }
-                yield namesARefund || (isInquiry && listed > 0) ? unclear() : Dispute.Status.LOST;
+                yield namesARefund || (isInquiry && listed > 0) ? markUnclear() : Dispute.Status.LOST;
             }
-            default -> unclear();
+            default -> markUnclear();
         };
         disputes.add(new Dispute(
                 id,
@@ -267,7 +267,7 @@ final class PayPalPayment {
      * For a dispute that has ended without showing whether the buyer got money that our records lack. It counts as no
      * money, but makes the payment unexplained, which stops every send.
      */
-    private Dispute.Status unclear() {
+    private Dispute.Status markUnclear() {
         hasUnclearDispute = true;
         return Dispute.Status.WON;
     }

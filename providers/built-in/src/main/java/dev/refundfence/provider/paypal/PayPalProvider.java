@@ -46,26 +46,26 @@ public final class PayPalProvider extends BuiltInProvider {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         for (String key : List.of("client-id", "client-secret")) {
             if (!settings.get(key).matches("[A-Za-z0-9_-]{10,250}")) {
-                faults.add(key + " must be that of the application that took the payments, from PayPal's dashboard:"
+                errors.add(key + " must be that of the application that took the payments, from PayPal's dashboard:"
                         + " 10 to 250 letters, digits, - and _");
             }
         }
         String host = settings.baseUrl().getHost();
         if (!settings.account().matches(".+/(test|live)")) {
-            faults.add(
+            errors.add(
                     "account must name the merchant and its mode, for example 2J6QB8YJQSJRJ/live or 2J6QB8YJQSJRJ/test");
         } else if (host.endsWith(".paypal.com") && isLive(settings) == isSandbox(host)) {
-            faults.add("base-url must be https://api-m.sandbox.paypal.com for a /test account, and " + LIVE
+            errors.add("base-url must be https://api-m.sandbox.paypal.com for a /test account, and " + LIVE
                     + " (the default) for a /live one");
         }
         if (settings.contract().terms().webhookIsProof()) {
-            faults.add(
+            errors.add(
                     "contract.webhook-is-proof must not be set, because PayPal's signature does not protect the body");
         }
-        return faults;
+        return errors;
     }
 
     @Override

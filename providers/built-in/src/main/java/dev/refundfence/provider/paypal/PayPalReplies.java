@@ -29,27 +29,27 @@ import org.jspecify.annotations.Nullable;
 final class PayPalReplies {
 
     /** Final refusals which say that money has left the payment. Our own lost request may be the cause. */
-    private static final Pattern MONEY_LEFT =
+    private static final Pattern REFUNDED_OR_CHARGED_BACK =
             Pattern.compile("CAPTURE_FULLY_REFUNDED|REFUND_AMOUNT_EXCEEDED|REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK");
 
-    private static final Pattern FINAL = Pattern.compile(MONEY_LEFT
+    private static final Pattern FINAL_ISSUES = Pattern.compile(REFUNDED_OR_CHARGED_BACK
             + "|MAX_NUMBER_OF_REFUNDS_EXCEEDED|REFUND_TIME_LIMIT_EXCEEDED|PARTIAL_REFUND_NOT_ALLOWED"
             + "|REFUND_AMOUNT_TOO_LOW|PAYER_ACCOUNT_LOCKED_OR_CLOSED|(REFUND_CAPTURE_)?CURRENCY_MISMATCH"
             + "|INVALID_CURRENCY_CODE|DECIMAL\\w+|CANNOT_BE_\\w+");
 
     // Refusals about our account, our request or a temporary state. If they were final, one wrong setting would fail
     // every refund.
-    private static final Pattern FIXABLE = Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
+    private static final Pattern FIXABLE_ISSUES = Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
             + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
             + "|INVALID_RESOURCE_ID");
 
     /** Refusals after which the customer may have the money anyway, from a dispute or a reversal of the capture. */
-    private static final Pattern UNCLEAR =
+    private static final Pattern UNCLEAR_ISSUES =
             Pattern.compile("REFUND_NOT_ALLOWED|TRANSACTION_DISPUTED|CAPTURE_DISPUTED_PARTIAL_REFUND_NOT_ALLOWED");
 
     private PayPalReplies() {}
 
-    static ProviderResult toSend(CallOrder order, HttpResult http) {
+    static ProviderResult toSend(CallOrder call, HttpResult http) {
         if (http instanceof Replied reply && Set.of(400, 403, 404, 422).contains(reply.status())) {
             List<String> issues = issues(reply);
             // The reply is a refusal only if we know every issue in it. An unknown one, such as DUPLICATE_INVOICE_ID,
@@ -59,24 +59,24 @@ final class PayPalReplies {
                     .filter(Objects::nonNull)
                     .toList();
             if (!issues.isEmpty() && refusals.size() == issues.size()) {
-                boolean moneyLeft = issues.stream().anyMatch(MONEY_LEFT.asMatchPredicate());
+                boolean moneyLeft = issues.stream().anyMatch(REFUNDED_OR_CHARGED_BACK.asMatchPredicate());
                 return error(
                         refusals.getFirst(),
                         reply,
-                        moneyLeft ? new PaymentHint(List.of(order.providerPaymentId()), null) : null);
+                        moneyLeft ? new PaymentHint(List.of(call.providerPaymentId()), null) : null);
             }
         }
-        return ProviderResult.of(http, reply -> accepted(order, reply));
+        return ProviderResult.of(http, reply -> accepted(call, reply));
     }
 
     /**
      * Interprets a reply that is no known refusal. PayPal may omit the link to the capture, which is then the one in
      * our request. It may omit the amount too, and the refund is then pending until a look-up shows it.
      */
-    private static ProviderResult accepted(CallOrder order, Replied reply) {
-        PayPalRefund refund = refund(reply, order.providerPaymentId());
+    private static ProviderResult accepted(CallOrder call, Replied reply) {
+        PayPalRefund refund = refund(reply, call.providerPaymentId());
         if (refund != null) {
-            return refund.result(order);
+            return refund.result(call);
         }
         Json body = Json.of(reply.body());
         String id = body.string("id");
@@ -91,15 +91,15 @@ final class PayPalReplies {
                 : withoutRefund(reply);
     }
 
-    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
+    static ProviderResult toLookUp(CallOrder call, HttpResult http) {
         return ProviderResult.of(http, reply -> {
             // A refund without a link to its capture is assumed to be of our payment only if it has our key. Its id
             // does not prove that, because an operator may have typed it.
             boolean hasOurKey = Json.of(reply.body())
                     .string("custom_id")
-                    .equals(order.providerKey().value());
-            PayPalRefund refund = refund(reply, hasOurKey ? order.providerPaymentId() : "");
-            return refund == null ? withoutRefund(reply) : refund.result(order);
+                    .equals(call.providerKey().value());
+            PayPalRefund refund = refund(reply, hasOurKey ? call.providerPaymentId() : "");
+            return refund == null ? withoutRefund(reply) : refund.result(call);
         });
     }
 
@@ -192,13 +192,13 @@ final class PayPalReplies {
         if (issue.equals("PENDING_CAPTURE")) {
             return new Declined(code, ReviewReason.NOT_CAPTURED, false);
         }
-        if (UNCLEAR.matcher(issue).matches()) {
+        if (UNCLEAR_ISSUES.matcher(issue).matches()) {
             return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
         }
-        if (FIXABLE.matcher(issue).matches()) {
+        if (FIXABLE_ISSUES.matcher(issue).matches()) {
             return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
         }
-        return FINAL.matcher(issue).matches() ? new Declined(code) : null;
+        return FINAL_ISSUES.matcher(issue).matches() ? new Declined(code) : null;
     }
 
     private static List<String> issues(Replied reply) {

@@ -56,10 +56,10 @@ public final class PayPalReport extends Report {
             }
             case "CH" -> {
                 csv.useAsHeader(row);
-                requireColumns(COLUMNS, "Bring the settlement report (STL)");
+                requireColumns(COLUMNS, "Upload the settlement report (STL)");
                 if (csv.header().contains("transactional status")) {
                     throw new IllegalArgumentException(
-                            "these are the columns of the transaction detail report (TRR); bring the settlement report (STL)");
+                            "these are the columns of the transaction detail report (TRR); upload the settlement report (STL)");
                 }
                 hasColumns = true;
             }

@@ -47,7 +47,7 @@ final class PayPalWebhooks implements WebhookReader {
             "CUSTOMER.DISPUTE.RESOLVED");
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
-    private static final int MOST_PAYMENTS = 10;
+    private static final int MAX_CAPTURES_PER_EVENT = 10;
 
     private final List<String> webhookIds;
     private final PayPalCertificates certificates;
@@ -149,7 +149,7 @@ final class PayPalWebhooks implements WebhookReader {
             return new Ignored();
         }
         if (captures.isEmpty()
-                || captures.size() > MOST_PAYMENTS
+                || captures.size() > MAX_CAPTURES_PER_EVENT
                 || !captures.stream().allMatch(PayPalRefund.ID.asMatchPredicate())) {
             return new Authentic(ProviderEvent.unreadable(id, text));
         }

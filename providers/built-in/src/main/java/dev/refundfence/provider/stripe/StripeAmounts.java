@@ -14,7 +14,7 @@ final class StripeAmounts {
             Map.of("BHD", 2, "JOD", 2, "KWD", 2, "OMR", 2, "TND", 2, "MGA", 0);
 
     // Currencies that Stripe writes with other decimals than ISO 4217. ISK and UGX have none, but are written with two.
-    private static final Map<String, Integer> WRITTEN_WITH = Map.of("ISK", 2, "UGX", 2, "MGA", 0);
+    private static final Map<String, Integer> WIRE_DECIMALS = Map.of("ISK", 2, "UGX", 2, "MGA", 0);
 
     private StripeAmounts() {}
 
@@ -22,7 +22,7 @@ final class StripeAmounts {
     static long toWire(Money amount) {
         try {
             return BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
-                    .movePointRight(written(amount.currency()))
+                    .movePointRight(wireDecimals(amount.currency()))
                     .longValueExact();
         } catch (ArithmeticException inexact) {
             throw new IllegalArgumentException("Stripe cannot express " + amount, inexact);
@@ -35,7 +35,7 @@ final class StripeAmounts {
         if (!Money.isCurrency(currency)) {
             return null;
         }
-        BigDecimal minor = BigDecimal.valueOf(wire, written(currency)).movePointRight(Money.decimals(currency));
+        BigDecimal minor = BigDecimal.valueOf(wire, wireDecimals(currency)).movePointRight(Money.decimals(currency));
         try {
             return new Money(minor.longValueExact(), currency);
         } catch (ArithmeticException inexact) {
@@ -44,7 +44,7 @@ final class StripeAmounts {
         }
     }
 
-    private static int written(String currency) {
-        return WRITTEN_WITH.getOrDefault(currency, Money.decimals(currency));
+    private static int wireDecimals(String currency) {
+        return WIRE_DECIMALS.getOrDefault(currency, Money.decimals(currency));
     }
 }

@@ -28,7 +28,7 @@ record StripeBody(Json json, String text) {
 
     // The fields stored as the payload. The recipient is left out, because that is personal data.
     // An error's message is stored separately, as the reply's reason.
-    private static final List<String> KEPT = List.of(
+    private static final List<String> EVIDENCE_FIELDS = List.of(
             "id",
             "object",
             "amount",
@@ -40,9 +40,9 @@ record StripeBody(Json json, String text) {
             "pending_reason",
             "failure_reason",
             "metadata");
-    private static final List<String> KEPT_OF_METADATA =
+    private static final List<String> EVIDENCE_METADATA_FIELDS =
             List.of(StripeRequest.PROVIDER_KEY, StripeRequest.OPERATION_KEY);
-    private static final List<String> KEPT_OF_ERROR =
+    private static final List<String> EVIDENCE_ERROR_FIELDS =
             List.of("type", "code", "message_code", "decline_code", "param", "request_log_url");
 
     /** The documented values of {@code failure_reason} that end a refund. */
@@ -304,7 +304,7 @@ record StripeBody(Json json, String text) {
 
     private String payload() {
         Json error = json.object("error");
-        Json kept = error.has() ? error.retain(KEPT_OF_ERROR) : json.retain(KEPT).retain(KEPT_OF_METADATA, "metadata");
+        Json kept = error.has() ? error.retain(EVIDENCE_ERROR_FIELDS) : json.retain(EVIDENCE_FIELDS).retain(EVIDENCE_METADATA_FIELDS, "metadata");
         // A body that is no JSON object, such as a proxy's error page, is stored as it came.
         return Bounded.excerpt(json.has() ? kept.whole() : text);
     }

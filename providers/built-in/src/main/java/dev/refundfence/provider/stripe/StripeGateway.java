@@ -52,49 +52,49 @@ final class StripeGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
     @Override
-    public String render(CallOrder order) {
-        return render(order, PaymentRead.NONE);
+    public String render(CallOrder call) {
+        return render(call, PaymentRead.NONE);
     }
 
     @Override
-    public String render(CallOrder order, PaymentRead read) {
+    public String render(CallOrder call, PaymentRead read) {
         Split split = read instanceof PaymentRead.Shown shown ? shown.split() : Split.NONE;
-        return StripeRequest.of(order, RefundLabels.of(order, settings), SellersShare.takenBack(settings, split))
+        return StripeRequest.of(call, RefundLabels.of(call, settings), SellersShare.takenBack(settings, split))
                 .toString();
     }
 
     @Override
-    public boolean isRequestFor(CallOrder order, String stored) {
-        return RefundLabels.underAnySettings(order)
-                .flatMap(labels -> Stream.of(Split.values()).map(split -> StripeRequest.of(order, labels, split)))
+    public boolean isRequestFor(CallOrder call, String stored) {
+        return RefundLabels.underAnySettings(call)
+                .flatMap(labels -> Stream.of(Split.values()).map(split -> StripeRequest.of(call, labels, split)))
                 .anyMatch(request -> request.hasSameParameters(stored));
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        StripeRequest stored = StripeRequest.parse(storedRequest(order));
+    public ProviderResult send(CallOrder call) {
+        StripeRequest stored = StripeRequest.parse(storedRequest(call));
         HttpRequest.Builder post = request(REFUNDS, stored.version())
                 .header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8")
-                .header("Idempotency-Key", order.providerKey().value());
+                .header("Idempotency-Key", call.providerKey().value());
         return StripeReplies.toSend(
-                order, http.exchange(post, "POST", stored.form().getBytes(StandardCharsets.UTF_8)));
+                call, http.exchange(post, "POST", stored.form().getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder order, Way way) {
+    public ProviderResult lookUp(CallOrder call, Way way) {
         return switch (way) {
             case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
             case PROVIDER_ID -> {
-                String id = Objects.requireNonNull(order.providerRefundId(), "no id of the refund is known");
+                String id = Objects.requireNonNull(call.providerRefundId(), "no id of the refund is known");
                 // Validate the id: an operator may have typed it.
                 yield StripeBody.ID.matcher(id).matches()
-                        ? StripeReplies.toLookUp(order, get(REFUNDS + "/" + id))
+                        ? StripeReplies.toLookUp(call, get(REFUNDS + "/" + id))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
             // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
-                requirePaymentId(order.providerPaymentId());
-                yield StripePayments.lookUp(order, contract().lookup().maxRequests(), this::get);
+                requirePaymentId(call.providerPaymentId());
+                yield StripePayments.lookUp(call, contract().lookup().maxRequests(), this::get);
             }
         };
     }

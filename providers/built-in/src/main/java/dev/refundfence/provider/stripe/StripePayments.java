@@ -54,7 +54,7 @@ final class StripePayments {
     private final int maxPages;
     private final List<StripeBody> listed = new ArrayList<>();
     private final List<Dispute> disputes = new ArrayList<>();
-    private @Nullable PaymentHint seen;
+    private @Nullable PaymentHint totalHint;
     private boolean isListShort;
 
     private enum Kind {
@@ -83,7 +83,7 @@ final class StripePayments {
         try {
             read = payment.read(query);
         } catch (UnreadPaymentException missing) {
-            read = new PaymentRead.NoAnswer(missing.notSent(), payment.seen);
+            read = new PaymentRead.NoAnswer(missing.notSent(), payment.totalHint);
         }
         // These reports carry no hints, because a hint would only ask for another read of the payment.
         List<ProviderEvent> refunds = payment.listed.stream()
@@ -122,11 +122,11 @@ final class StripePayments {
         }
         StripeEntry refund = Objects.requireNonNull(StripeBody.of(reply.body()).entry());
         StripePayments payment = new StripePayments(refund.paymentId(), get, maxPages);
-        return switch (payment.askKindOf(refund, false)) {
+        return switch (payment.fetchKindOf(refund, false)) {
             case REFUND ->
-                payment.seen == null
+                payment.totalHint == null
                         ? result
-                        : ProviderResult.found(id, StripeReplies.report(id, StripeBody.of(reply.body()), payment.seen));
+                        : ProviderResult.found(id, StripeReplies.report(id, StripeBody.of(reply.body()), payment.totalHint));
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
             case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null, result.reports());
             // The entry stays an unconfirmed hint, which counts meanwhile. If it were confirmed now, a released rest
@@ -139,7 +139,7 @@ final class StripePayments {
      * Looks our refund up in the payment's list. If {@code maxRequests} leaves room, a further request checks whether
      * the oldest entry is a released rest, which is then not reported as a refund.
      */
-    static ProviderResult lookUp(CallOrder order, int maxRequests, Function<String, HttpResult> get) {
+    static ProviderResult lookUp(CallOrder call, int maxRequests, Function<String, HttpResult> get) {
         List<HttpResult> replies = new ArrayList<>();
         Function<String, HttpResult> limited = path -> {
             if (replies.size() == maxRequests) {
@@ -148,9 +148,9 @@ final class StripePayments {
             replies.add(get.apply(path));
             return replies.getLast();
         };
-        StripePayments payment = new StripePayments(order.providerPaymentId(), limited, maxRequests);
+        StripePayments payment = new StripePayments(call.providerPaymentId(), limited, maxRequests);
         ProviderResult result =
-                StripeReplies.fromList(order, maxRequests, last -> limited.apply(payment.refundsAfter(last)));
+                StripeReplies.fromList(call, maxRequests, last -> limited.apply(payment.refundsAfter(last)));
         if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
             return result;
         }
@@ -158,7 +158,7 @@ final class StripePayments {
         List<StripeBody> items = page.items();
         StripeEntry oldest =
                 items == null || items.isEmpty() ? null : items.getLast().entry();
-        Kind kind = oldest == null || !page.isLastPage() ? Kind.REFUND : payment.askKindOf(oldest, true);
+        Kind kind = oldest == null || !page.isLastPage() ? Kind.REFUND : payment.fetchKindOf(oldest, true);
         if (oldest == null || kind == Kind.REFUND || kind == Kind.UNANSWERED) {
             return result;
         }
@@ -175,23 +175,23 @@ final class StripePayments {
             return new PaymentRead.Shown(captured, null, false, Refunds.EXPLAINED);
         }
         StripeBody charge = chargeOf(payment);
-        long refunded = noteTotal(charge, captured.currency());
+        long refunded = recordRefundedTotal(charge, captured.currency());
         if (required(charge.flag("disputed"))) {
             listDisputes();
         }
         Money total = StripeAmounts.fromWire(refunded, captured.currency());
         Long ours = query.knownRefundedMinor();
-        boolean asInBooks = ours != null && total != null && total.minor() == ours;
+        boolean matchesOurRecords = ours != null && total != null && total.minor() == ours;
         // The list is skipped only if Stripe and our records both show zero. Equal totals above zero prove nothing: one
         // of our refunds may have come back, and somebody else made one of the same amount.
         Refunds refunds =
-                asInBooks && refunded == 0 ? Refunds.EXPLAINED : explain(query, charge, captured.currency(), asInBooks);
+                matchesOurRecords && refunded == 0 ? Refunds.EXPLAINED : listAndAssessRefunds(query, charge, captured.currency(), matchesOurRecords);
         return new PaymentRead.Shown(
                 captured,
                 charge.idIn("source_transfer").isEmpty() ? null : FROM_PLATFORM,
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 refunds,
-                isListShort ? seen : null,
+                isListShort ? totalHint : null,
                 null,
                 splitOf(payment, charge));
     }
@@ -216,15 +216,15 @@ final class StripePayments {
         return fee == null || fee == 0 ? Split.TRANSFER : Split.TRANSFER_AND_FEE;
     }
 
-    /** Returns the charge's refunded total in Stripe's unit, and remembers it as a hint in {@link #seen}. */
-    private long noteTotal(StripeBody charge, String currency) throws UnreadPaymentException {
+    /** Returns the charge's refunded total in Stripe's unit, and remembers it as a hint in {@link #totalHint}. */
+    private long recordRefundedTotal(StripeBody charge, String currency) throws UnreadPaymentException {
         long refunded = required(charge.number("amount_refunded"));
         require(charge.number("amount") != null && charge.number("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
         // The total of a disputed or partly captured charge is not trusted. Its hint is zero, which counts as no money
         // and only asks for another read.
         boolean counts = !required(charge.flag("disputed")) && total != null && charge.uncaptured() == 0;
-        seen = new PaymentHint(List.of(paymentId), counts ? total : new Money(0, currency));
+        totalHint = new PaymentHint(List.of(paymentId), counts ? total : new Money(0, currency));
         return refunded;
     }
 
@@ -242,7 +242,7 @@ final class StripePayments {
     }
 
     /** Lists the refunds into {@link #listed}, without a released rest, and judges whether they explain the total. */
-    private Refunds explain(PaymentQuery query, StripeBody charge, String currency, boolean asInBooks)
+    private Refunds listAndAssessRefunds(PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
             throws UnreadPaymentException {
         boolean complete = listRefunds();
         List<StripeEntry> entries = listed.stream()
@@ -257,7 +257,7 @@ final class StripePayments {
             return Refunds.INCLUDE_THIS_ONE;
         }
         boolean mayBeThisDebt =
-                oldest == Kind.PRESUMABLY_RELEASED && mayCover(entries.getLast().amount(), query);
+                oldest == Kind.PRESUMABLY_RELEASED && mayHavePaidSameDebt(entries.getLast().amount(), query);
         // The list is newer than the total, so its sum may be higher. Failed refunds are left out, because their amount
         // could hide a refund that the list still lacks.
         long shown = entries.stream()
@@ -266,7 +266,7 @@ final class StripePayments {
                 .sum();
         // If the list is too long but the total equals our records, those explain it. That does not hold after a
         // partial capture, whose total may include the released rest.
-        if (!complete && asInBooks && charge.uncaptured() == 0) {
+        if (!complete && matchesOurRecords && charge.uncaptured() == 0) {
             return Refunds.EXPLAINED;
         }
         long refunded = required(charge.number("amount_refunded"));
@@ -280,7 +280,7 @@ final class StripePayments {
         // because our records may have a refund that has come back.
         if (refunded > 0) {
             StripeBody later = chargeOf(fetchPayment());
-            isListShort = shown < noteTotal(later, currency);
+            isListShort = shown < recordRefundedTotal(later, currency);
             if (required(later.flag("disputed")) && !required(charge.flag("disputed"))) {
                 listDisputes();
             }
@@ -292,17 +292,17 @@ final class StripePayments {
 
     /** Lists the newest refunds again. Those that are new, or have failed since {@code before}, go into {@link #listed}. */
     private boolean hasListChanged(List<StripeEntry> before) throws UnreadPaymentException {
-        List<StripeBody> news = new ArrayList<>();
+        List<StripeBody> changed = new ArrayList<>();
         for (StripeBody item :
                 required(fetch(refundsAfter(Optional.empty()), "Refunds").items())) {
             StripeEntry now = required(item.entry());
             if (before.stream().noneMatch(then -> then.id().equals(now.id()) && hasFailed(then) == hasFailed(now))) {
-                news.add(item);
+                changed.add(item);
                 listed.removeIf(old -> now.id().equals(old.string("id")));
             }
         }
-        listed.addAll(0, news);
-        return !news.isEmpty();
+        listed.addAll(0, changed);
+        return !changed.isEmpty();
     }
 
     /** Whether the list, even with its failed refunds, adds up to less than the refunds in our records. */
@@ -320,7 +320,7 @@ final class StripePayments {
 
     // Whether an entry of this amount may already have paid what we are about to pay. Before a bank transfer, which has
     // no key, a larger entry counts too: Stripe refuses an excessive refund, but nothing stops a transfer.
-    private static boolean mayCover(@Nullable Money entry, PaymentQuery query) {
+    private static boolean mayHavePaidSameDebt(@Nullable Money entry, PaymentQuery query) {
         return query.amount().equals(entry)
                 || (query.key() == null
                         && entry != null
@@ -345,7 +345,7 @@ final class StripePayments {
     }
 
     /** Like {@link #kindOf}, but reads the charge first. */
-    private Kind askKindOf(StripeEntry refund, boolean knownAsOldest) {
+    private Kind fetchKindOf(StripeEntry refund, boolean knownAsOldest) {
         if (isCertainlyRefund(refund) || !StripeRequest.isPaymentId(paymentId)) {
             return Kind.REFUND;
         }
@@ -356,7 +356,7 @@ final class StripePayments {
             // A refunded total does not show disputed money. So a disputed charge gives a hint of zero, which asks for
             // a read.
             boolean disputed = Boolean.TRUE.equals(chargeOf(payment).flag("disputed"));
-            seen = total == null
+            totalHint = total == null
                     ? null
                     : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
             return kindOf(refund, chargeOf(payment), knownAsOldest);

@@ -21,20 +21,20 @@ public final class StripeProvider extends BuiltInProvider {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         boolean isKey = KEY.matcher(settings.get("api-key")).matches();
         if (!isKey) {
-            faults.add("api-key must be a secret (sk_…) or restricted (rk_…) key from Stripe's dashboard");
+            errors.add("api-key must be a secret (sk_…) or restricted (rk_…) key from Stripe's dashboard");
         }
         // The account must name the key's mode, because a test key finds no live payments, and the reverse.
         if (isKey
                 ? !settings.account().endsWith(isTest(settings) ? "/test" : "/live")
                 : settings.account().equals(ProviderSettings.NO_ACCOUNT)) {
-            faults.add("account must name the merchant account and end with the key's mode, for example"
+            errors.add("account must name the merchant account and end with the key's mode, for example"
                     + " acct_1A2b3C/live or acct_1A2b3C/test");
         }
-        SellersShare.fault(settings).ifPresent(faults::add);
-        return faults;
+        SellersShare.fault(settings).ifPresent(errors::add);
+        return errors;
     }
 
     @Override

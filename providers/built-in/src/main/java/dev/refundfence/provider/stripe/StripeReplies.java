@@ -55,20 +55,20 @@ final class StripeReplies {
 
     private static final String LISTED = "listed";
 
-    private final CallOrder order;
+    private final CallOrder call;
     private final NextAction action;
 
-    private StripeReplies(CallOrder order, NextAction action) {
-        this.order = order;
+    private StripeReplies(CallOrder call, NextAction action) {
+        this.call = call;
         this.action = action;
     }
 
-    static ProviderResult toSend(CallOrder order, HttpResult http) {
-        return new StripeReplies(order, NextAction.SEND).read(http);
+    static ProviderResult toSend(CallOrder call, HttpResult http) {
+        return new StripeReplies(call, NextAction.SEND).read(http);
     }
 
-    static ProviderResult toLookUp(CallOrder order, HttpResult http) {
-        return new StripeReplies(order, NextAction.RECONCILE).read(http);
+    static ProviderResult toLookUp(CallOrder call, HttpResult http) {
+        return new StripeReplies(call, NextAction.RECONCILE).read(http);
     }
 
     /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
@@ -107,18 +107,18 @@ final class StripeReplies {
                 new ProviderResult(
                         reply.status() == 404 && code.equals("resource_missing")
                                 ? new ProviderOutcome.NotFound("by its id")
-                                : unexplained(reply, code),
+                                : unknownOutcome(reply, code),
                         null);
         };
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
-    static ProviderResult fromList(CallOrder order, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult fromList(CallOrder call, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return Listing.read(
-                order, maxRequests, fetch, body -> page(order, StripeBody.of(body)), http -> toLookUp(order, http));
+                call, maxRequests, fetch, body -> page(call, StripeBody.of(body)), http -> toLookUp(call, http));
     }
 
-    private static Listing.Page page(CallOrder order, StripeBody body) {
+    private static Listing.Page page(CallOrder call, StripeBody body) {
         List<StripeBody> items = body.items();
         if (items == null) {
             return Listing.Page.unreadable(body.reply(LISTED));
@@ -135,7 +135,7 @@ final class StripeReplies {
                     refund.providerKey(),
                     amount,
                     refund.madeAt(),
-                    refund.shown().comparedWith(order),
+                    refund.shown().comparedWith(call),
                     item.reply(LISTED),
                     report(refund.id(), item)));
         }
@@ -150,7 +150,7 @@ final class StripeReplies {
             StripeBody body = StripeBody.of(reply.body());
             ProviderOutcome outcome = outcome(reply, body);
             PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
-                    ? new PaymentHint(List.of(order.providerPaymentId()), null)
+                    ? new PaymentHint(List.of(call.providerPaymentId()), null)
                     : body.hint();
             return new ProviderResult(outcome, body.reply("http_" + reply.status(), hint))
                     .withReason(body.string("error", "message"));
@@ -164,16 +164,16 @@ final class StripeReplies {
                 StripeEntry refund = body.entry();
                 yield refund == null
                         ? new Unknown("unreadable_answer")
-                        : refund.shown().comparedWith(order);
+                        : refund.shown().comparedWith(call);
             }
             case 401, 403 ->
-                isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unexplained(reply, code);
+                isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unknownOutcome(reply, code);
             // A rate limit rejects before processing. A lock time-out is also a 429, but has its own code and occurs
             // later.
             case 429 ->
                 isFromStripe(body) && (code.isEmpty() || code.equals("rate_limit"))
                         ? new NotSent("rate_limited", reply.retryAfter())
-                        : unexplained(reply, code);
+                        : unknownOutcome(reply, code);
             case 400, 402, 404 -> {
                 // Older API versions report a rate limit as 400.
                 if (isFromStripe(body) && code.equals("rate_limit")) {
@@ -181,9 +181,9 @@ final class StripeReplies {
                 }
                 yield StripeRefusals.of(reply, body)
                         .filter(refusal -> action == NextAction.SEND)
-                        .orElse(unexplained(reply, code));
+                        .orElse(unknownOutcome(reply, code));
             }
-            default -> unexplained(reply, code);
+            default -> unknownOutcome(reply, code);
         };
     }
 
@@ -192,7 +192,7 @@ final class StripeReplies {
         return ERRORS.contains(body.string("error", "type"));
     }
 
-    private static Unknown unexplained(Replied reply, String code) {
+    private static Unknown unknownOutcome(Replied reply, String code) {
         return new Unknown("http_" + reply.status() + (code.isEmpty() ? "" : "_" + Bounded.code(code)));
     }
 
@@ -202,12 +202,12 @@ final class StripeReplies {
 
         // Error codes that decide nothing: another request is working on the payment, or Stripe does not know how this
         // request ended.
-        private static final Pattern UNDECIDED = Pattern.compile("idempotency_.*|.*timeout|processing_error");
+        private static final Pattern UNKNOWN_OUTCOME_CODES = Pattern.compile("idempotency_.*|.*timeout|processing_error");
 
-        private static final Pattern NO_MONEY = Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
+        private static final Pattern LOW_BALANCE_CODES = Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
 
         // Errors about our account or request format. If they were final, one wrong setting would fail every refund.
-        private static final Pattern FIXABLE = Pattern.compile(
+        private static final Pattern FIXABLE_CODES = Pattern.compile(
                 "resource_missing|livemode_mismatch|testmode_charges_only|secret_key_required|tls_version_unsupported"
                         + "|.*api_key_expired|account_.*|platform_.*|parameters?_.*|payment_method_not_available");
 
@@ -218,12 +218,12 @@ final class StripeReplies {
                 "payment_not_completed");
 
         // Final refusals that do not suggest that other money has left the payment.
-        private static final Set<String> FINAL = Set.of(
+        private static final Set<String> FINAL_CODES = Set.of(
                 "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
 
         // Names errors without a code by a part of their message; the first match counts. The wording may change, so it
         // only selects the refusal's code and whether it goes to review.
-        private static final List<Map.Entry<String, String>> BY_MESSAGE = List.of(
+        private static final List<Map.Entry<String, String>> CODES_BY_MESSAGE = List.of(
                 Map.entry("insufficient", "insufficient_balance"),
                 Map.entry("api version", "parameter_invalid"),
                 Map.entry("your account", "account_restricted"),
@@ -258,9 +258,9 @@ final class StripeReplies {
 
         /** The outcome of a 400, 402 or 404 in reply to a send; empty if it is not a refusal by Stripe. */
         static Optional<ProviderOutcome> of(Replied reply, StripeBody body) {
-            String code = ownCode(body).isEmpty() ? nameWithoutCode(body) : ownCode(body);
+            String code = ownCode(body).isEmpty() ? codeFromMessage(body) : ownCode(body);
             if (!REFUSING_TYPES.contains(body.string("error", "type"))
-                    || UNDECIDED.matcher(code).matches()
+                    || UNKNOWN_OUTCOME_CODES.matcher(code).matches()
                     || message(body).contains("idempoten")) {
                 return Optional.empty();
             }
@@ -270,20 +270,20 @@ final class StripeReplies {
         }
 
         private static @Nullable ReviewReason reviewReason(String code, StripeBody body) {
-            if (NO_MONEY.matcher(code).matches()) {
+            if (LOW_BALANCE_CODES.matcher(code).matches()) {
                 return ReviewReason.INSUFFICIENT_BALANCE;
             }
             if (NOT_COLLECTED.contains(code)) {
                 return ReviewReason.NOT_CAPTURED;
             }
-            if (FIXABLE.matcher(code).matches()) {
+            if (FIXABLE_CODES.matcher(code).matches()) {
                 return ReviewReason.REFUSED_FOR_NOW;
             }
-            return FINAL.contains(code) || saysMoneyLeft(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
+            return FINAL_CODES.contains(code) || saysMoneyLeft(body) ? null : ReviewReason.REFUSAL_UNCLEAR;
         }
 
-        private static String nameWithoutCode(StripeBody body) {
-            return BY_MESSAGE.stream()
+        private static String codeFromMessage(StripeBody body) {
+            return CODES_BY_MESSAGE.stream()
                     .filter(known -> message(body).contains(known.getKey()))
                     .map(Map.Entry::getValue)
                     .findFirst()

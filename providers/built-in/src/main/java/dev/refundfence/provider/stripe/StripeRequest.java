@@ -44,17 +44,17 @@ record StripeRequest(String version, String form) {
             Pattern.compile(VERSION + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
-    static StripeRequest of(CallOrder order, RefundLabels labels, Split takenBack) {
-        requirePaymentId(order.providerPaymentId());
+    static StripeRequest of(CallOrder call, RefundLabels labels, Split takenBack) {
+        requirePaymentId(call.providerPaymentId());
         String form = Stream.of(
-                        parameter("amount", Long.toString(StripeAmounts.toWire(order.amount()))),
+                        parameter("amount", Long.toString(StripeAmounts.toWire(call.amount()))),
                         parameter(
                                 "metadata[" + OPERATION_KEY + "]",
-                                order.key().operationKey().value()),
+                                call.key().operationKey().value()),
                         parameter(
                                 "metadata[" + PROVIDER_KEY + "]",
-                                order.providerKey().value()),
-                        parameter(parameterFor(order.providerPaymentId()), order.providerPaymentId()),
+                                call.providerKey().value()),
+                        parameter(parameterFor(call.providerPaymentId()), call.providerPaymentId()),
                         parameter("metadata[order_number]", labels.orderNumber(LONGEST_METADATA_VALUE)),
                         parameter("metadata[reason]", labels.reason(LONGEST_METADATA_VALUE)),
                         parameter("reason", REASONS.contains(labels.reason()) ? labels.reason() : ""),

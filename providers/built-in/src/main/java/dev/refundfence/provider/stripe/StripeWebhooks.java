@@ -105,9 +105,9 @@ final class StripeWebhooks implements WebhookReader {
             String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
             String type = event.string("type").replaceFirst("^v1\\.", "");
             StripeBody object = event.ofEvent();
-            var whole = new Authentic(ProviderEvent.unreadable(id, text));
+            var unreadable = new Authentic(ProviderEvent.unreadable(id, text));
             if (type.startsWith("charge.dispute.")) {
-                return object.isInquiry() ? new WebhookMessage.Ignored() : ofDispute(event, whole);
+                return object.isInquiry() ? new WebhookMessage.Ignored() : disputeMessage(event, unreadable);
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund");
             PaymentHint hint = object.hint();
@@ -126,17 +126,17 @@ final class StripeWebhooks implements WebhookReader {
             String relatedId = event.string("related_object", "id");
             return isId(relatedId) && !type.equals("charge.refunded")
                     ? new Authentic(ProviderEvent.changed(id, relatedId))
-                    : whole;
+                    : unreadable;
         }
 
-        private static WebhookMessage ofDispute(StripeBody event, WebhookMessage whole) {
+        private static WebhookMessage disputeMessage(StripeBody event, WebhookMessage unreadable) {
             StripeBody object = event.ofEvent();
             Dispute dispute = object.dispute(event.madeAt());
             if (dispute != null) {
                 return new WebhookMessage.Disputed(dispute);
             }
             return object.paymentIds().isEmpty()
-                    ? whole
+                    ? unreadable
                     : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
         }
 

@@ -42,22 +42,22 @@ final class TapPayGateway extends HttpGateway {
 
     // A request without the amount would refund the whole payment.
     @Override
-    public String render(CallOrder order) {
-        requirePaymentId(order.providerPaymentId());
+    public String render(CallOrder call) {
+        requirePaymentId(call.providerPaymentId());
         return "{\"rec_trade_id\":%s,\"amount\":%s}"
-                .formatted(Json.quoted(order.providerPaymentId()), WholeDollars.of(order.amount()));
+                .formatted(Json.quoted(call.providerPaymentId()), WholeDollars.of(call.amount()));
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        return send(order, Sending.now());
+    public ProviderResult send(CallOrder call) {
+        return send(call, Sending.now());
     }
 
     @Override
-    public ProviderResult send(CallOrder order, Sending sending) {
-        String stored = storedRequest(order);
-        String body = with("bank_refund_id", bankRefundId(order.providerKey(), sending.refusedBefore()), stored);
-        return ProviderResult.of(post("/tpc/transaction/refund", body), reply -> TapPayReplies.toSend(order, reply));
+    public ProviderResult send(CallOrder call, Sending sending) {
+        String stored = storedRequest(call);
+        String body = prependField("bank_refund_id", bankRefundId(call.providerKey(), sending.refusedBefore()), stored);
+        return ProviderResult.of(post("/tpc/transaction/refund", body), reply -> TapPayReplies.toSend(call, reply));
     }
 
     @Override
@@ -101,11 +101,11 @@ final class TapPayGateway extends HttpGateway {
                 .header("User-Agent", "refund-fence")
                 .header("x-api-key", partnerKey);
         return http.exchange(
-                request, "POST", with("partner_key", partnerKey, object).getBytes(UTF_8));
+                request, "POST", prependField("partner_key", partnerKey, object).getBytes(UTF_8));
     }
 
     /** Adds a field to a JSON object that has at least one. */
-    private static String with(String field, String value, String object) {
+    private static String prependField(String field, String value, String object) {
         return "{" + Json.quoted(field) + ":" + Json.quoted(value) + "," + object.substring(1);
     }
 }

@@ -46,18 +46,18 @@ public final class TapPayProvider extends BuiltInProvider {
 
     @Override
     public List<String> faults(ProviderSettings settings) {
-        List<String> faults = new ArrayList<>();
+        List<String> errors = new ArrayList<>();
         String merchant = settings.get(MERCHANT_ID);
         // The length limit catches a partner key in this setting, a secret that would be stored with every payment.
         if (!merchant.matches("[!-~]{1,50}")) {
-            faults.add("merchant-id must be the Merchant ID that took the payments, from TapPay's portal");
+            errors.add("merchant-id must be the Merchant ID that took the payments, from TapPay's portal");
         } else {
-            settings.accountFault(MERCHANT_ID, SANDBOX).ifPresent(faults::add);
+            settings.accountFault(MERCHANT_ID, SANDBOX).ifPresent(errors::add);
         }
         if (!settings.get(PARTNER_KEY).matches("[A-Za-z0-9_-]{1,255}")) {
-            faults.add("partner-key must be the Partner Key from TapPay's portal, partner_…");
+            errors.add("partner-key must be the Partner Key from TapPay's portal, partner_…");
         }
-        return faults;
+        return errors;
     }
 
     @Override
