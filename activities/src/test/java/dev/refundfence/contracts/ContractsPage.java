@@ -66,7 +66,7 @@ public final class ContractsPage {
             **An unknown outcome is polled for `unknown-for`**, counted from the first send, with a backoff from one second to five
             minutes. A pending refund is polled at the `polling` delays for `pending-for`. After either limit the refund goes to review.
             While `webhook-secrets` is set, a webhook ends the wait, and the longer delays of `polling-with-webhooks` only make up for a lost one.
-            Look-ups that confirm absence lead to a resend or a review instead, as the second table shows. So does a key that allows a resend where there is no look-up.
+            Look-ups that confirm absence lead to a resend or a review instead, as the second table shows. A provider without look-ups gets a resend instead, if its key allows one.
 
             %s
 
