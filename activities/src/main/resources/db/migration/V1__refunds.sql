@@ -212,24 +212,24 @@ CREATE TABLE payments (
     provider_payment_id VARCHAR(255) NOT NULL,
     currency            CHAR(3)      NOT NULL,
     captured_minor      BIGINT       NOT NULL,
-    -- When its caller last corrected the provider or the id there; null if never. Earlier checks were of another payment.
+    -- When the caller last corrected the provider or its payment id; null if never. Checks before then saw another payment.
     id_corrected_at     DATETIME(6)  NULL,
-    -- The orders of its open refunds, the outflows of its succeeded refunds, and all other outflows (PaymentBooks).
+    -- The requested amounts of its open refunds, the outflows of its succeeded refunds, and all other outflows (PaymentBooks).
     reserved_minor      BIGINT       NOT NULL DEFAULT 0,
     refunded_minor      BIGINT       NOT NULL DEFAULT 0,
     outside_minor       BIGINT       NOT NULL DEFAULT 0,
-    -- By how much these three exceed what was captured. Money that is gone already is booked even then.
+    -- By how much these three exceed captured_minor. Money that has already left is recorded even if it is too much.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
     -- The payment is disputed while either is true: the caller's own mark, and whether the provider reports a dispute as open.
     marked_disputed     BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- When it is next read at its provider; null if never. A read counts only if the version has not risen since it began.
+    -- When the payment is next read at its provider; null if never. A read is void if read_version rose after it began.
     read_due_at         DATETIME(6)  NULL,
     read_version        BIGINT       NOT NULL DEFAULT 0,
     -- When a request of the caller was first refused, stored or not, so that the caller may still repeat it.
     -- A request under the key of an operator's open refund counts as refused, because operators can still reject that.
     first_refused_at    DATETIME(6)  NULL,
-    -- Whether no rule compares one of its refunds with another, so that most are read as a sum (PaymentBooks.isPlain).
+    -- True if only the caller's own, trouble-free refunds took money, so that most need not be loaded (PaymentBooks.isPlain).
     plain               BOOLEAN      NOT NULL DEFAULT TRUE,
     created_at          DATETIME(6)  NOT NULL,
     CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
@@ -245,7 +245,8 @@ CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
 CREATE INDEX ix_payments_find_by_provider_id ON payments (provider_payment_id);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
 
--- The payments whose records a report has put in doubt, registered or not yet (PaymentReads). No money leaves such a payment.
+-- Payments, registered or not, that must be read at their provider because a report contradicts our records (PaymentReads).
+-- No refund of such a payment is sent.
 CREATE TABLE read_requests (
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
@@ -263,15 +264,15 @@ CREATE TABLE outflows (
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
     kind                VARCHAR(16)  NOT NULL,
-    -- The provider's id of the refund or dispute, or our own name.
+    -- The provider's id of the refund or dispute, or a name that we made up, such as resolution-17 for a transfer.
     reference           VARCHAR(330) NOT NULL,
 
-    -- Its payment; null until that is known and registered. Until then, the one or two ids that the provider gave it.
+    -- Its payment; null until that is known and registered. The two provider ids are those by which a report named the payment.
     scope               VARCHAR(64)  NULL,
     payment_id          VARCHAR(128) NULL,
     provider_payment_id VARCHAR(255) NULL,
     other_payment_id    VARCHAR(255) NULL,
-    -- The refund that it pays, and whether an operator has assigned it to that refund.
+    -- The refund that it pays, and whether it was made outside and assigned to that refund by an operator or the caller.
     job_id              BIGINT       NULL,
     assigned            BOOLEAN      NOT NULL DEFAULT FALSE,
     -- As reported; null if unknown.
@@ -291,11 +292,11 @@ CREATE TABLE outflows (
 
     -- Whether operators have ever decided on it or relied on it. It is then polled, even after a proof.
     watched             BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The fence of its look-ups: each claim and each change raises attempt.
+    -- The fencing token of its look-ups: each claim and each change raises it, which discards older look-ups' results.
     attempt             BIGINT       NOT NULL DEFAULT 0,
     next_look_up_at     DATETIME(6)  NULL,
 
-    -- A time by which the provider had made it; null if it does not say. A late report makes this earlier than counted_at.
+    -- The provider had made it by this time; null if unknown. For a late report this is earlier than counted_at.
     made_by             DATETIME(6)  NULL,
     counted_at          DATETIME(6)  NULL,
     confirmed_at        DATETIME(6)  NULL,
@@ -313,13 +314,13 @@ CREATE TABLE outflows (
 CREATE INDEX ix_outflows_payment ON outflows (scope, payment_id, job_id);
 CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
 CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_look_up_at);
--- What was reported before its payment was registered, and by amount what was reported without a payment.
+-- Finds the outflows that were reported before their payment was registered, and by amount those that name no payment.
 CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, scope, amount_minor);
 -- Finds an account's newest refund from outside, which ends its only-refunder declaration.
 CREATE INDEX ix_outflows_outside ON outflows (state, kind, provider, provider_account, assigned, job_id, confirmed_at);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
 
--- What a person must decide about a payment's outflows. Each recount of the payment keeps exactly the rows that hold.
+-- Questions for operators about a payment's outflows. Each recount of the payment adds the new ones and deletes the settled ones.
 -- A refund in review is not repeated here. digest covers the facts, so an accepted case opens anew when they change.
 CREATE TABLE cases (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
@@ -338,9 +339,8 @@ CREATE TABLE cases (
 
 CREATE INDEX ix_cases_open ON cases (accepted, reason, opened_at, job_id);
 
--- What two operators said about a refund and an outflow or another refund that may have paid the same debt:
--- that it has paid it, or that both are owed. other_job_id is the other refund that the answer is about, or that they
--- took for the same debt. Append-only.
+-- Two operators' answer to whether a refund (job_id) duplicates an outflow or another refund (other_job_id). paid is true for
+-- already_paid, with other_job_id if the outflow pays a refund of the same debt, and false for both_owed. Append-only.
 CREATE TABLE suspect_answers (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
     scope        VARCHAR(64)  NOT NULL,
@@ -563,7 +563,7 @@ CREATE TABLE unread_evidence (
 
 -- A settlement file that passed the checks. Its lines count only once stored_at is set; compared_at is set when all
 -- evidence from it is stored. period_from and period_until are null for a file without dates.
--- overruled is the doubt in spite of which the file was taken.
+-- overruled is the warning that the operator overrode with force. passed_over names the types of row that were not read.
 CREATE TABLE settlement_files (
     id               BIGINT       NOT NULL AUTO_INCREMENT,
     provider         VARCHAR(32)  NOT NULL,
@@ -589,7 +589,7 @@ CREATE TABLE settlement_files (
 CREATE INDEX ix_settlement_files_compared ON settlement_files (compared_at);
 
 -- A file's lines about refunds; payments, fees and payouts are not kept. Append-only.
--- provider_payment_ids has a blank between the ids.
+-- provider_payment_ids is separated by blanks. entry identifies one booking at the provider, in every report that has it.
 CREATE TABLE settlement_lines (
     file_id              BIGINT       NOT NULL,
     line                 BIGINT       NOT NULL,
@@ -657,7 +657,7 @@ CREATE TABLE review_resolutions (
     dispute_id         VARCHAR(255)  NULL,
     evidence           VARCHAR(1000) NOT NULL,
     reason             VARCHAR(1000) NOT NULL,
-    -- What is said to have moved. Amount and currency are null where they are as ordered.
+    -- The provider's refund and the amount that operators name. Amount and currency are null where they are as requested.
     provider_refund_id VARCHAR(255)  NULL,
     moved_minor        BIGINT        NULL,
     moved_currency     CHAR(3)       NULL,
@@ -829,7 +829,7 @@ CREATE TABLE request_nonces (
 
 CREATE INDEX ix_request_nonces_oldest ON request_nonces (seen_at);
 
--- What was accepted from a caller that has daily limits. utc_day is the midnight at which the day begins.
+-- The sum of the refunds accepted in one day from a caller that has daily limits. utc_day is the midnight at which the day begins.
 CREATE TABLE daily_totals (
     scope          VARCHAR(64) NOT NULL,
     currency       CHAR(3)     NOT NULL,

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists undelivered events and redrives dead ones. */
+/** Lists undelivered events, and retries those whose delivery was given up (dead events). */
 @RestController
 @RequestMapping(path = "/operator/v1/events", produces = MediaType.APPLICATION_JSON_VALUE)
 class EventsController {

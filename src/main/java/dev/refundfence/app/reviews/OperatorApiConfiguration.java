@@ -64,7 +64,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         return new ReviewService(resolutions, Resolutions.Manner.SINGLY);
     }
 
-    /** Spring Security asks this bean about each password, at the desk too. */
+    /** Spring Security checks every operator's password through this bean, for the desk too. */
     @Bean
     Logins logins(RefundsProperties properties) {
         return new Logins(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
@@ -83,7 +83,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             http.addFilterBefore(filter(RequestRules::encrypted), LogoutFilter.class);
         }
         return http.securityMatcher("/operator/v1/**")
-                // CSRF tokens need a session. The rules sameOrigin and changesAreNoForms replace them.
+                // CSRF tokens need a session. The two RequestRules filters below protect against CSRF instead.
                 .csrf(CsrfConfigurer::disable)
                 .addFilterBefore(filter(RequestRules::sameOrigin), LogoutFilter.class)
                 .addFilterAfter(OperatorApiConfiguration::answerProblems, LogoutFilter.class)
@@ -134,7 +134,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .build();
     }
 
-    /** The filters that check a token and the operator's share throw their refusals, where no exception handler applies. */
+    /** Turns exceptions of the token check and the per-operator limit into problem responses. Spring's exception handlers skip filters. */
     private static void answerProblems(ServletRequest request, ServletResponse sent, FilterChain chain)
             throws IOException, ServletException {
         HttpServletResponse response = (HttpServletResponse) sent;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
 
-    /** {@code limit} is the requested page size; {@code cursor} returns an item's position. */
+    /** {@code limit} is the requested page size; {@code cursor} makes the next page's cursor from the last item. */
     static <T> OperatorPage<T> of(List<T> items, int limit, Function<T, String> cursor) {
         return new OperatorPage<>(items, items.size() < limit ? null : cursor.apply(items.getLast()));
     }
@@ -36,7 +36,7 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         }
     }
 
-    /** Null for the first page. */
+    /** Parses the {@code cursor} parameter; null for the first page. */
     static @Nullable PageCursor mark(@Nullable String cursor) {
         try {
             return cursor == null ? null : PageCursor.parse(cursor);

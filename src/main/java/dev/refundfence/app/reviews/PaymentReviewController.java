@@ -82,7 +82,7 @@ class PaymentReviewController {
     /** Shows a payment with its balance, and the resolutions about the payment itself. */
     @GetMapping
     PaymentAnswer getPayment(@PathVariable String scope, @PathVariable String paymentId) {
-        // First, so that the version is never newer than what is shown with it.
+        // Read the version first, so that it is never newer than the details that are shown with it.
         StandingAnswer standing = StandingAnswer.of(service.standing(subject(scope, paymentId)));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(scope, paymentId), "payments are never deleted");

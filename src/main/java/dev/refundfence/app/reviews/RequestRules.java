@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
 /**
- * Rules for every operator request. A logged-in browser also sends the password with requests from other sites
- * (CSRF), so the password alone does not prove the operator's intent. Each rule returns null if it is satisfied.
+ * Security checks for every operator request. A logged-in browser also sends the password with requests from other sites (CSRF), so the
+ * password alone does not prove the operator's intent. Each check returns null if the request passes.
  */
 public final class RequestRules {
 
-    // "none": the user typed the address. "same-site" includes other ports and subdomains.
+    // Values of Sec-Fetch-Site. "none": the user typed the address. "same-site" would admit other ports and subdomains.
     private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
 
     private RequestRules() {}
@@ -26,7 +26,8 @@ public final class RequestRules {
     /** Passwords need TLS, unless they come from this machine. */
     public static @Nullable Problem encrypted(HttpServletRequest request) {
         InetAddress from = address(request);
-        // Tomcat removes the header of a trusted proxy. If one is left, the sender is not local.
+        // Tomcat removes the forwarding header of a trusted proxy. If one is left, an untrusted proxy has relayed the
+        // request.
         boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
         return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
                 ? null
@@ -44,10 +45,7 @@ public final class RequestRules {
         return isOwn ? null : OperatorProblem.ORIGIN_FOREIGN.with("requests from pages of other sites are refused");
     }
 
-    /**
-     * Covers browsers that send no origin: forms cannot send these media types, and cross-site scripts need a
-     * preflight.
-     */
+    /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */
     static @Nullable Problem changesAreNoForms(HttpServletRequest request) {
         boolean isFile = request.getServletPath().matches("/operator/v1/(settlements/[^/]+|batches)")
                 && RequestReader.isCsv(request.getContentType());

@@ -104,7 +104,7 @@ class ReviewController {
     @GetMapping("/refunds/{scope}/{operationKey}")
     RefundAnswer getRefund(@PathVariable String scope, @PathVariable String operationKey) {
         RefundKey key = key(scope, operationKey);
-        // First, so that the version is never newer than what is shown with it.
+        // Read the version first, so that it is never newer than the details that are shown with it.
         StandingAnswer standing = StandingAnswer.of(service.standing(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundAnswer(details, standing);

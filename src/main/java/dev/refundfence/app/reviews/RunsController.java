@@ -72,12 +72,12 @@ class RunsController {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         }
         var amount = new Money(found.refund().amountMinor(), found.refund().currency());
-        // Without reason and metadata, which must not reach Temporal.
+        // The workflow's input omits reason and metadata, which may be personal and could not be erased from Temporal.
         var refund = new RefundRequest(key, found.refund().paymentId(), amount, RefundRequest.Extras.NONE);
         var about = OperatorActions.About.refund(key, amount);
         actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, about, null, why));
         try {
-            // Without the reason, which may be personal and could not be erased from Temporal.
+            // The operator's reason is omitted too.
             boolean ended = terminate(key, "replaced by " + operator.getName());
             RefundStarts.wake(client, refund);
             LOG.info("The run of {} was replaced", key);

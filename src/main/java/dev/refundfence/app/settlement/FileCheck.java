@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a whole file before any of it is stored. It keeps 24 bytes of each refund line. Not thread-safe. */
+/** Validates a whole settlement file before any of it is stored. Keeps only 24 bytes of each refund line in memory. Not thread-safe. */
 final class FileCheck {
 
     private static final int MOST_LINES = 1_000_000;
 
-    // A payout, a return and their repetitions. The comparison reads all lines of a refund at once.
+    // Enough for a payout, a return and repetitions. Limited because the comparison loads all lines of a refund at
+    // once.
     private static final int MOST_LINES_OF_A_REFUND = 10;
 
     // So that no sum of a statement overflows.
@@ -38,7 +39,7 @@ final class FileCheck {
     private long payouts;
     private final @Nullable String doubt;
 
-    /** Throws {@link IllegalArgumentException} with the reasons, for people, if the file must be refused. */
+    /** Throws {@link IllegalArgumentException}, with a message for the operator, if the file must be refused. */
     FileCheck(CsvFile csv, SettlementAccount account) {
         this.account = account;
         format = account.formatOf(csv);
@@ -66,12 +67,12 @@ final class FileCheck {
                 report.passedOver());
     }
 
-    /** How many refunds it has, without returns. */
+    /** How many refunds the file has, not counting returns. */
     long payouts() {
         return payouts;
     }
 
-    /** The first refund lines, at most one batch. */
+    /** The first refund lines, at most {@link SettlementFiles#BATCH}. */
     List<SettlementLine> sample() {
         return sample;
     }
@@ -116,14 +117,14 @@ final class FileCheck {
         }
     }
 
-    /** Sorts instead of using a map, which would need ten times the memory. */
+    /** Reports each line whose hash occurs more than {@code allowed} times. Sorts, because a map would need ten times the memory. */
     private static void findRepeats(long[] rows, long[] hashes, int allowed, LineFaults faults, String fault) {
         long[] sorted = hashes.clone();
         Arrays.sort(sorted);
         long[] firstRow = new long[sorted.length];
         int[] times = new int[sorted.length];
         for (int i = 0; i < hashes.length; i++) {
-            // The search ends at the same place for equal values.
+            // Binary search returns the same index for equal hashes, so that index identifies the hash.
             int place = Arrays.binarySearch(sorted, hashes[i]);
             if (times[place]++ == 0) {
                 firstRow[place] = rows[i];
@@ -133,7 +134,7 @@ final class FileCheck {
         }
     }
 
-    /** 60 bits: two of a million lines collide in one file of two million. */
+    /** 60 bits of SHA-256. With a million lines, about one file in two million has a false repeat. */
     private static long hash(String text) {
         return Long.parseLong(Sha256.hex(text), 0, 15, 16);
     }

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
  *
  * @param provider its configured name
  * @param account its configured account
- * @param format what it takes besides the plain form
+ * @param format the provider's own report format; our plain CSV is accepted too
  * @param delay how long after its booking a refund may be in no file
  */
 public record SettlementAccount(String provider, String account, ReportFormat format, Duration delay) {
 
-    /** Chooses by the file's first row. Throws {@link IllegalArgumentException} unless it is this provider's report or the plain form. */
+    /** Detects the format from the header. Throws {@link IllegalArgumentException} unless it is this provider's or our plain CSV. */
     ReportFormat formatOf(CsvFile csv) {
         ReportFormat plain = new PlainReport.Format();
         String takes = format.name().equals(plain.name())
@@ -39,7 +39,7 @@ public record SettlementAccount(String provider, String account, ReportFormat fo
         return found;
     }
 
-    /** Begins a pass over the file. Reports name the account without its mode or region. */
+    /** Opens the file for one pass. The account's suffix after "/" (mode or region) is dropped, because reports do not have it. */
     Report open(CsvFile csv) {
         return formatOf(csv)
                 .open(csv, account.equals(ProviderSettings.NO_ACCOUNT) ? "" : account.replaceFirst("/.*", ""));

@@ -36,13 +36,12 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Imports settlement files and makes their statements. A refusal is a {@link ProblemException}, and stores nothing. The
- * caller checks the operator's role. Thread-safe.
+ * Imports settlement files and makes their statements. A refusal is a {@link ProblemException}, and stores nothing. The controllers check
+ * the operator's role. Thread-safe.
  */
 @Component
 public final class Settlements {
 
-    /** In characters. */
     private static final int LONGEST_REASON = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(Settlements.class);
@@ -50,10 +49,11 @@ public final class Settlements {
     // The check of the largest file needs about 70 MiB.
     private static final int FILES_AT_ONCE = 2;
 
-    // A day's file is done by then, so that its caller need not ask again.
+    // How long an upload waits for the result. A typical day's file is done by then, so the operator need not poll.
     private static final Duration WAIT = Duration.ofSeconds(3);
 
-    // Fewer unknown refunds may be those of a quiet day on an account that other systems use too.
+    // With fewer refunds than this, a file in which we know none may be a quiet day on an account that other systems
+    // use too.
     private static final int ENOUGH_TO_DOUBT = 20;
 
     private static final long MOST_BYTES = 1L << 30;
@@ -79,25 +79,25 @@ public final class Settlements {
         this.bulkhead = bulkhead;
     }
 
-    /** The providers for which files can be brought. */
+    /** The providers for which files can be uploaded. */
     public List<SettlementAccount> accounts() {
         return accounts;
     }
 
     /**
-     * What the operator says about a file.
+     * The options of an upload.
      *
      * @param name the file's name, for display
-     * @param force whether to take a file that only seems to be cut off or of another account
-     * @param refunds how many refunds it must have, by the provider's own summary; null if the operator does not say
+     * @param force whether to accept a file that seems to be cut off or to belong to another account
+     * @param refunds how many refunds the file must have, by the provider's own summary; null to skip that check
      */
     public record Label(
             String name, boolean force, @Nullable Long refunds) {}
 
     /**
-     * Checks the whole file, then stores it in the background, whether or not the caller stays. Idempotent.
+     * Validates the whole file, then stores and compares it in the background, even if the client disconnects. Idempotent.
      *
-     * @return the file as it is after a short wait; {@link #file} tells the rest
+     * @return the file's state after a short wait; poll {@link #file} for its progress
      * @throws IOException if the temporary copy cannot be written or read
      */
     public SettlementFile bring(String provider, InputStream bytes, Label label, String operator) throws IOException {
@@ -129,7 +129,7 @@ public final class Settlements {
                     file.id(),
                     provider,
                     file.content().refundLines());
-            // A thread of its own also has the workers' connections, whose time-outs are longer than a request's.
+            // A separate thread also uses the workers' connection pool, whose time-outs are longer than a request's.
             Runnable whenStored = leave;
             storing = Thread.ofPlatform()
                     .daemon()
@@ -145,7 +145,7 @@ public final class Settlements {
         }
     }
 
-    /** Takes room for one file, of the operator's share and of the instance. Returns what gives both back. */
+    /** Acquires an upload slot of the operator and one of this instance. Returns the action that releases both. */
     private Runnable takeRoom(String operator) {
         Bulkhead.Permit own = bulkhead.acquire(Bulkhead.Principal.operator(operator), Bulkhead.Work.FILE);
         if (!room.tryAcquire()) {
@@ -161,7 +161,7 @@ public final class Settlements {
         };
     }
 
-    /** The file and how far it has come. */
+    /** The file with its progress. */
     public SettlementFile file(long id) {
         SettlementFile file = files.find(id);
         if (file == null) {
@@ -181,7 +181,7 @@ public final class Settlements {
         return statements.of(file, account(file.content().provider()).delay(), since == null ? null : since(since));
     }
 
-    /** Throws unless the text can be the reason of an explanation. */
+    /** Throws unless the text is a valid reason for {@link #explain}. */
     public static void checkReason(String reason) {
         if (reason.isBlank() || reason.length() > LONGEST_REASON) {
             throw new ProblemException(
@@ -190,7 +190,7 @@ public final class Settlements {
         }
     }
 
-    /** Records why this refund's difference with this {@code digest} needs nothing more. Idempotent. */
+    /** Records the operator's explanation, which closes the refund's difference with this {@code digest}. Idempotent. */
     public void explain(long id, String providerRefundId, String digest, String reason, String operator) {
         checkReason(reason);
         SettlementFile file = done(id);
@@ -202,7 +202,7 @@ public final class Settlements {
         }
     }
 
-    /** A stored file must take effect whole, even if nobody brings it again after a crash. */
+    /** Finishes a comparison that a crash has interrupted, so that a stored file takes effect even if nobody uploads it again. */
     @Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     public void compareWhatWasLeft() {
         SettlementFile left = files.leftUncompared();
@@ -298,7 +298,7 @@ public final class Settlements {
                         new ProblemException(RequestProblem.NOT_FOUND, "no provider is configured under this name"));
     }
 
-    /** Reads the {@code since} of {@link #statement}. */
+    /** Parses the parameter {@code since} of {@link #statement}. */
     public static Instant since(String text) {
         String rule = "since must be a day like 2026-12-24 (UTC), or a time like 2026-12-24T00:00:00+01:00";
         if (!text.matches("2\\d{3}-.*")) {

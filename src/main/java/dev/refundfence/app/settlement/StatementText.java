@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Prints the statement of a settlement file as text that can be filed. */
+/** Prints the statement of a settlement file, in the JSON form of the operator API, as plain text for archiving. */
 public record StatementText(PrintWriter out, JsonNode statement) {
 
     private static final DateTimeFormatter TIME =

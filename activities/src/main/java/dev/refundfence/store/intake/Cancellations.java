@@ -38,8 +38,9 @@ public final class Cancellations {
             }
             if (!CancelRule.allows(refund)) {
                 CancelAnswer answer = notCancellable(refund);
-                // A repeated cancel commits too: the first one's COMMIT may have gone unconfirmed, and so have no
-                // witness.
+                // A repeated cancel commits too, to raise the heartbeat: the first COMMIT may have gone unconfirmed,
+                // and then no instance remembers a heartbeat by which a failover that loses the cancel would be
+                // noticed.
                 return answer instanceof Cancelled || CancelRule.remember(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);

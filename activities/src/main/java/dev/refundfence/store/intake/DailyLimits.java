@@ -19,11 +19,10 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a
- * stolen secret. A refund counts on the day it is accepted, however it ends; an operator's counts on the day of its approval.
+ * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a stolen secret. A
+ * refund counts on the day it is accepted, however it ends. A refund that an operator requested counts on the day of its approval.
  *
- * @param byScope minor units by upper-case currency. A caller without any has no limit; one with any may refund in no
- *     other currency
+ * @param byScope minor units by upper-case currency. A caller without any has no limit; one with any may refund in no other currency
  */
 public record DailyLimits(Map<String, Map<String, Long>> byScope) {
 
@@ -31,12 +30,12 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         byScope = Map.copyOf(byScope);
     }
 
-    /** Counts the refund, as the last lock of its transaction. Null if it fits; after a refusal the transaction must be rolled back. */
+    /** Adds the refund to today's total, which must be the transaction's last lock. Returns null if it fits; otherwise roll back. */
     public AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
         return refusal(request, () -> add(sql, request.key().scope().value(), request.amount(), now));
     }
 
-    /** Counts many refunds of one caller in one transaction, which keeps the day's totals locked from the first until its end. */
+    /** Counts many refunds of one caller in one transaction. The day's total stays locked from the first refund until the commit. */
     final class Allowance {
         private final DSLContext sql;
         private final Instant now;
@@ -50,7 +49,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
                     sql, () -> taken.forEach((currency, minor) -> add(sql, scope, new Money(minor, currency), now)));
         }
 
-        /** Null if the refund fits, and is counted. After a refusal the transaction may go on. */
+        /** Counts the refund and returns null if it fits. A refused refund is not counted, so the transaction may continue. */
         AcceptAnswer.@Nullable Refused take(RefundRequest request) {
             String scope = request.key().scope().value();
             String currency = request.amount().currency();
@@ -73,7 +72,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         return left;
     }
 
-    /** Null unless the refund alone is more than a whole day allows. Counts nothing. */
+    /** Refuses a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
     AcceptAnswer.@Nullable Refused check(RefundRequest request) {
         return refusal(request, () -> request.amount().minor());
     }

@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EarlierRefunds {
 
-    /** Covers a caller that gives its local time as UTC. */
+    /** How far in the future {@code refunded_at} may be, because a caller may give its local time as UTC. */
     private static final Duration CLOCK_MARGIN = Duration.ofDays(1);
 
     private final LockedPayment payment;
@@ -93,7 +93,7 @@ final class EarlierRefunds {
         return new EarlierRefunds(payment, history).declareAll();
     }
 
-    /** Whether the payment's books have each of these refunds under its key, as its caller has declared it or we have made it. */
+    /** Whether the payment's books already have all these refunds, with the same amounts and operation keys. */
     static boolean areDeclared(LockedPayment payment, List<EarlierRefund> refunds) {
         String currency = payment.row.getCurrency();
         Map<Integer, Known> matches =
@@ -144,7 +144,7 @@ final class EarlierRefunds {
                         true));
     }
 
-    /** The operation key of our own refund that this entry is; null if it is none. Its send may be too new to have an outflow. */
+    /** The operation key of the refund of ours that the listed entry belongs to, or null. A very recent send has no outflow yet. */
     private @Nullable String ownKey(ProviderEvent entry) {
         return entry.about().providerKey() == null
                 ? null
@@ -184,9 +184,9 @@ final class EarlierRefunds {
     }
 
     /**
-     * Whether only an amount and a date would make history of money that may have paid an open or unpaid request. For example, a request
-     * for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. An older export then declares 30.00 of the day
-     * before, without an id. Taking the two for one would send the request, and taking them for two may count one refund twice.
+     * Whether the match rests only on amount and date, while the matched refund may have paid an open or unpaid request. For example, a
+     * request for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. The caller then declares 30.00 of the day
+     * before, without an id. Treating the two as one refund would send the request, and treating them as two may count one refund twice.
      */
     private boolean isAmbiguous(EarlierRefund refund, Known match) {
         PaymentBooks books = payment.allBooks();
@@ -281,7 +281,7 @@ final class EarlierRefunds {
         return books.paying(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
     }
 
-    /** Otherwise the caller's word counts: the provider cannot be asked, shows only a total, or lists less than its total. */
+    /** Whether the provider has listed all refunds of the payment. If it has not, a declared refund is believed without being listed. */
     private boolean isListComplete() {
         return total == null
                 ? read != null && read.refunds() == PaymentRead.Refunds.EXPLAINED

@@ -36,14 +36,14 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores callers' payments: registers them, raises what was captured, declares their earlier refunds and corrects them. Each of these is one
+ * Registers and corrects callers' payments, raises their captured amounts and stores their earlier refunds. Each of these is one
  * transaction, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
 public final class PaymentIntake {
 
     /**
-     * The reviews of an unsent refund that a change of its payment can end. {@code captured_less} and {@code captured_more} are not among
-     * them: a shop that gave the payment in the wrong unit has probably given the refund in that unit too.
+     * The review reasons for which an unsent refund is checked again when its payment changes. {@code captured_less} and
+     * {@code captured_more} are left out: a caller that gave the payment in the wrong unit has probably given the refund in that unit too.
      */
     private static final List<String> CURABLE_REVIEWS = Stream.of(
                     ReviewReason.REFUNDED_OUTSIDE,
@@ -88,8 +88,8 @@ public final class PaymentIntake {
     }
 
     /**
-     * As {@link #register(Payment)} for each of one caller's payments. Those that are new are stored together, unless one of them
-     * conflicts. Returns the refusals by payment id.
+     * As {@link #register(Payment)} for many payments of one caller. New payments are inserted together, and one by one only after a
+     * conflict. Returns the refusals by payment id.
      */
     public Map<String, RegisterAnswer.Refused> registerAll(String scope, List<Payment> all) {
         Set<Payment> stored =
@@ -133,7 +133,7 @@ public final class PaymentIntake {
         try {
             return transactions.write(work);
         } catch (DuplicateKeyException taken) {
-            // Another payment has got one of the earlier refunds while this one was stored.
+            // A concurrent request has stored one of the earlier refunds, or its key, for another payment.
             if (taken.isOn("uk_refund_jobs_provider_refund_id") || taken.isOn("uk_refund_jobs_scope_operation_key")) {
                 throw new RefusedException(
                         RefusalCode.HISTORY_INVALID,
@@ -233,7 +233,7 @@ public final class PaymentIntake {
             refunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::doubtAgain);
         }
         reopenReviews(locked);
-        // An approval names the provider's id of the payment, and a dispute belongs to that id.
+        // Re-evaluate the holds of open refunds, because approvals and disputes are tied to the provider's payment id.
         refunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::update);
         OperatorActions.record(
                 locked.sql,
@@ -246,7 +246,10 @@ public final class PaymentIntake {
         return locked.stored();
     }
 
-    /** Example: order-7 is wrongly registered as pi_1, and somebody asks for a refund of pi_1. That refund is not for order-7's customer. */
+    /**
+     * Refuses to correct the provider's id while an open refund was requested by that id. For example, order-7 is wrongly registered as
+     * pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's customer.
+     */
     private static void requireOnlyItsOwnRefunds(LockedPayment locked) {
         LockedRefund other = refunds(locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.BY_PROVIDERS_ID.isTrue()))
                 .findAny()
@@ -267,11 +270,11 @@ public final class PaymentIntake {
     }
 
     /**
-     * Only we know of a bank transfer, a declared refund or a loss that the caller reported. If the payment moved to another id at the
-     * provider, the old id could be registered anew without them, and that money be refunded again. And a waiting refund would be sent
-     * although an outside refund is assigned to it.
+     * Refuses a correction that would lose money which only our records know: a bank transfer, a declared refund, or a loss that the caller
+     * reported. The old provider id could be registered again without it, and be refunded twice. A waiting refund would also lose the
+     * outside refund that is assigned to it, and be sent.
      *
-     * <p>An open refund names its provider and its currency, and can follow only a change of the id.
+     * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those.
      */
     private static void requireNothingLeftBehind(PaymentBooks books, Payment wrong, Payment right) {
         Set<Outflow.Source> ownWord = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);

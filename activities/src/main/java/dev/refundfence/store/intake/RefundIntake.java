@@ -67,12 +67,11 @@ public final class RefundIntake {
     private final Consumer<RefundRequest> start;
 
     /**
-     * {@code contracts}: the contract of a provider by its name; null for one that is not configured here.
-     *
-     * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is
-     *     empty there is no limit; otherwise the limit of an unlisted currency is zero
-     * @param admissions lets a new refund pass the queue if nothing waits; null if every refund is to be queued
-     * @param start starts the workflow of a refund that has passed the queue, after the commit; must not block
+     * @param contracts the contract of a provider by its name; null for a provider that is not configured here
+     * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is empty
+     *     there is no limit; otherwise the limit of an unlisted currency is zero
+     * @param admissions lets a new refund skip the dispatcher's queue if nothing waits there; null to queue every refund
+     * @param start starts the workflow of a refund that has skipped the queue, after the commit; must not block
      */
     public RefundIntake(
             Transactions transactions,
@@ -89,7 +88,7 @@ public final class RefundIntake {
         this.start = start;
     }
 
-    /** A copy for a refund's own workflow, which needs no start. */
+    /** A copy that starts no workflow, for a request that is accepted from within its own workflow. */
     public RefundIntake inItsWorkflow() {
         return new RefundIntake(transactions, contracts, limits, approvalAbove, admissions, request -> {});
     }
@@ -103,15 +102,15 @@ public final class RefundIntake {
         return accept(request, null);
     }
 
-    /** As {@link #accept(RefundRequest)}. {@code operator}: who asks, so that another must approve; null if the caller asks. */
+    /** As {@link #accept(RefundRequest)}. {@code operator} is the requesting operator, whom another must approve; null for a caller. */
     public AcceptAnswer accept(RefundRequest request, @Nullable String operator) {
         return conclude(request, operator, storeOrReplay(request, operator));
     }
 
-    /** As {@link #accept(RefundRequest, String)}, for a request that is refused because of its payment unless it is stored already. */
+    /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public AcceptAnswer refuse(RefundRequest request, @Nullable String operator, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
-        // A conflict proves nothing here, because the request's payment may be stored under another id.
+        // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
         return conclude(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
     }
 
@@ -122,7 +121,7 @@ public final class RefundIntake {
 
     private AcceptAnswer conclude(RefundRequest request, @Nullable String operator, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
-            // A bug in the caller, which may ignore the result. Logged so that operators can find it.
+            // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn(
                     "operation_key_conflict: refund {} has the meaning {} and was asked for with {}",
                     request.key(),
@@ -132,8 +131,8 @@ public final class RefundIntake {
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
-        // The caller may ask again, and somebody may pay the customer meanwhile.
-        // A stored refusal may be that of an operator's request under the same key, which alone leaves no debt.
+        // After a refusal the caller may ask again, while somebody pays the customer another way, so the payment
+        // remembers it. A stored refusal is noted too: it may stem from an operator's request, which was not noted.
         if (operator == null
                 && (answer instanceof Conflict || answer instanceof Refused || joinsAnOperator(request, answer))) {
             noteRefusal(request.key().scope().value(), request.paymentId());
@@ -142,7 +141,7 @@ public final class RefundIntake {
         return answer;
     }
 
-    /** Stores the time of the caller's first refused request, which changes what is a case. Does nothing for an unknown payment. */
+    /** Sets {@code first_refused_at}, after which more outflows count as possible double payments. Ignores an unknown payment. */
     public void noteRefusal(String scope, String paymentId) {
         transactions.write(sql -> noteRefusal(LockedPayment.lock(sql, scope, paymentId)));
     }
@@ -159,8 +158,8 @@ public final class RefundIntake {
     }
 
     /**
-     * Accepts a caller's refund that is new, and commits {@code alongside} with it. For any other request, or
-     * if {@code alongside} violates a unique key, it stores nothing and returns null; {@link #accept} then has the answer.
+     * Fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction. If the request is a repeat or is
+     * refused, or if {@code alongside} violates a unique key, it stores nothing and returns null; call {@link #accept} then.
      */
     public @Nullable Accepted tryToAccept(RefundRequest request, Consumer<DSLContext> alongside) {
         AcceptAnswer answer;
@@ -183,24 +182,24 @@ public final class RefundIntake {
         return null;
     }
 
-    /** Whether the caller's request now rests on an operator's under the same key, which operators can reject or withdraw. */
+    /** Whether the caller has repeated the key of an operator's unpaid request, which operators can still reject or withdraw. */
     private boolean joinsAnOperator(RefundRequest request, AcceptAnswer answer) {
         return answer instanceof AlreadyAccepted
                 && transactions.read(sql -> isOperatorsUnpaid(Objects.requireNonNull(Jobs.find(sql, request.key()))));
     }
 
-    /** Whether an operator has asked for this refund, and it has not succeeded. A caller's request under its key counts as refused. */
+    /** Whether an operator requested this refund and it has not succeeded. A caller's request with the same key is noted as refused. */
     public static boolean isOperatorsUnpaid(RefundJobsRecord stored) {
         return stored.getRequestedBy() != null && RefundState.of(stored.getState()) != RefundState.SUCCEEDED;
     }
 
     /**
-     * A started batch.
+     * What applies to all lines of a started batch.
      *
-     * @param operator who has uploaded it; null if its caller has
-     * @param isApproved whether an approver has approved it, which then stands for the approval of each of its refunds
-     * @param mayHaveRun whether a failover may have lost the acceptance and the sends of its lines
-     * @param isCancelled whether its lines are accepted only to be looked up. They are never sent, so the daily limit does not apply
+     * @param operator the operator who uploaded it; null if the caller did
+     * @param isApproved whether an approver has approved the batch, and with it each of its refunds
+     * @param mayHaveRun whether its lines may have been accepted and sent before, in commits that a failover has lost
+     * @param isCancelled whether the batch is cancelled. Its lines are accepted only to be looked up, so the daily limit does not apply
      */
     public record BatchTerms(
             long id,
@@ -211,21 +210,21 @@ public final class RefundIntake {
             boolean mayHaveRun,
             boolean isCancelled) {}
 
-    /** A line as it was checked: at that payment of the provider, whose newest refund then had that id, or 0. */
+    /** A batch line, with what its check saw: the provider's payment, and the id of that payment's newest refund (0 if it had none). */
     public record BatchRequest(RefundRequest request, Payment.At at, long newestChecked) {}
 
     private record InBatch(BatchTerms terms, BatchRequest line, DailyLimits.Allowance allowance) {}
 
     /**
-     * Accepts a batch's lines in their order, in the caller's transaction. No refusal is stored under its key, so that a corrected file
-     * can use that key. Throws a {@link DuplicateKeyException} if another payment takes one of the keys meanwhile.
+     * Accepts a batch's lines in order, in the given transaction. A refusal is not stored, so that a corrected file can use the same key.
+     * Throws a {@link DuplicateKeyException} if a refund of another payment takes one of the keys meanwhile.
      *
      * @param lines at least one, with different keys
-     * @return the answers to the first lines. They end before a line whose payment is busy, and with a line that meets the daily limit
+     * @return the answers for the first lines: it stops before a line whose payment is locked, and after one that exceeds the daily limit
      */
     public List<AcceptAnswer> acceptAll(DSLContext sql, BatchTerms batch, List<BatchRequest> lines) {
         List<RefundRequest> requests = lines.stream().map(BatchRequest::request).toList();
-        // Only the first payment is waited for, so that no payment is held during a wait.
+        // Wait only for the first payment's lock, so that we never wait while holding another payment.
         lock(sql, requests.getFirst());
         Map<String, LockedPayment> payments = LockedPayment.lockFree(
                 sql,
@@ -270,7 +269,7 @@ public final class RefundIntake {
     /**
      * Why {@link #acceptAll} would now refuse a new line; null if it would not. Locks and stores nothing.
      *
-     * @param payment need not be registered yet; null if the line names none that is known
+     * @param payment need not be registered yet; null if the line's payment is unknown
      * @param earlierMinor what the batch's earlier lines take of the payment
      */
     public @Nullable Refused checkLine(RefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
@@ -292,7 +291,7 @@ public final class RefundIntake {
                 payment, amountMinor, () -> transactions.read(sql -> Balances.withoutApproval(sql, payment)));
     }
 
-    /** Unlike {@link #balanceRefusal}, this is not stored, so it names amounts and asks for no new key. */
+    /** The refusal of a batch line. Unlike {@link #balanceRefusal}, it is never replayed, so its message can name the balance. */
     private static Refused lineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
@@ -306,10 +305,7 @@ public final class RefundIntake {
         return new Refused(code, message);
     }
 
-    /**
-     * Returns what is stored for this exact request; otherwise logs, counts and returns {@code refusal}. Stores
-     * nothing.
-     */
+    /** Returns the stored answer if this exact request is stored; otherwise logs and returns {@code refusal}. Stores nothing. */
     public AcceptAnswer refuseUnlessStored(RefundRequest request, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         if (stored != null && !(stored instanceof Conflict)) {
@@ -322,7 +318,7 @@ public final class RefundIntake {
 
     /** What {@link #accept(RefundRequest, String)} would answer now to an operator's request. Nothing is kept, logged or counted. */
     public AcceptAnswer preview(RefundRequest request, String operator) {
-        // A read is rolled back.
+        // transactions.read rolls back, so what store writes here is discarded.
         return transactions.read(sql -> {
             LockedPayment payment = lock(sql, request);
             AcceptAnswer stored = replayIfStored(sql, request);
@@ -341,7 +337,7 @@ public final class RefundIntake {
         try {
             return transactions.run(sql -> store(sql, lock(sql, request), request, operator, null));
         } catch (DuplicateKeyException taken) {
-            // Inserting first spares the usual request a statement.
+            // The key is looked for only after the insert has failed, which saves a query for every new request.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
             if (answer == null) {
                 throw taken;
@@ -350,7 +346,7 @@ public final class RefundIntake {
         }
     }
 
-    /** Whether the payment's refunds without an approval would pass the limit. Those with one can only make the payment's sums larger. */
+    /** Whether this amount takes the payment's unapproved refunds over the limit. The query is skipped if even all its refunds fit. */
     private boolean needsApproval(PaymentsRecord payment, long amountMinor, LongSupplier withoutApproval) {
         long room = approvalAbove.getOrDefault(payment.getCurrency(), 0L) - amountMinor;
         boolean surelyFits = payment.getPlain() && payment.getReservedMinor() + payment.getRefundedMinor() <= room;
@@ -379,8 +375,9 @@ public final class RefundIntake {
     }
 
     /**
-     * A refund that a failover has lost may have been paid, and have been reported as an outside refund or disputed since. A stored refusal
-     * would call it unpaid, so it is accepted as if it had come before those. Begin-call still sends nothing that does not fit.
+     * Whether a request that does not fit the balance may repeat one that a failover has lost. The lost refund may have been paid, and now
+     * count as an outside refund or be disputed. Refusing would tell the caller that it is unpaid, so it is accepted. The check before each
+     * send still stops a refund that does not fit.
      */
     private static boolean mayBeLostRequest(
             LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable InBatch batch) {
@@ -390,7 +387,10 @@ public final class RefundIntake {
                         || (operator == null && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt)));
     }
 
-    /** An operator's request or a batch's line that ends in a rollback has written nothing, so its transaction may go on. */
+    /**
+     * Validates and stores one request. For an operator's request or a batch line, a result that says "roll back" has written nothing, so
+     * the transaction may continue.
+     */
     private TransactionResult<AcceptAnswer> store(
             DSLContext sql,
             @Nullable LockedPayment locked,
@@ -483,7 +483,7 @@ public final class RefundIntake {
         }
     }
 
-    /** A key conflict is reported before any other fault, so that the caller sees its real mistake. */
+    /** Returns the stored answer or the key conflict, if there is one, and only otherwise the refusal. */
     private static TransactionResult<AcceptAnswer> refuseUnstored(
             DSLContext sql, RefundRequest request, Refused refusal) {
         return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
@@ -497,7 +497,7 @@ public final class RefundIntake {
         Permits permits = admissions.admitAtOnce(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
         if (permits != null) {
             Transactions.afterCommit(sql, () -> start.accept(Jobs.request(row)));
-            // A repeated request rolls back, and must not use up the rate limit.
+            // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
             Transactions.afterRollback(sql, () -> admissions.giveBack(permits));
         }
     }

@@ -7,16 +7,16 @@ import java.util.function.Supplier;
 /** The result of registering or correcting a payment. */
 public sealed interface RegisterAnswer {
 
-    /** Stored now. */
+    /** The payment is new. */
     record Registered(StoredPayment payment) implements RegisterAnswer {}
 
-    /** The payment was already registered. It has been brought up to date with whatever was new in the request. */
+    /** The payment was already registered, and has been updated with whatever was new in the request. */
     record Same(StoredPayment payment) implements RegisterAnswer {}
 
     /** Nothing was stored or changed. {@code message} names the field and the fix, for the caller. */
     record Refused(RefusalCode code, String message) implements RegisterAnswer {}
 
-    /** Ends a registration from any depth, and rolls its transaction back. {@link #of} turns it into the answer. */
+    /** Aborts a registration and rolls its transaction back. {@link #of} turns it into a {@link Refused}. */
     final class RefusedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

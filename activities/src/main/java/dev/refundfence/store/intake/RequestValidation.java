@@ -13,7 +13,7 @@ final class RequestValidation {
 
     private RequestValidation() {}
 
-    /** The first fault in the documented order, which is never stored; null if the request is valid. */
+    /** The first validation error, in the order that the API documents; null if the request is valid. */
     static @Nullable Refused fault(
             RefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
         if (payment == null) {

@@ -33,10 +33,10 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a payment's rows as {@link PaymentBooks}, in the caller's transaction. Changes go through {@link LockedPayment}. */
+/** Reads a payment's rows as {@link PaymentBooks}, in the current transaction. Changes go through {@link LockedPayment}. */
 public final class Balances {
 
-    /** Selects the resolutions that allow a refund's send. */
+    /** Selects the approved proposals to send a refund. */
     public static final Condition IS_APPROVED_SEND =
             REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_WORD).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
 
@@ -83,7 +83,7 @@ public final class Balances {
 
     private Balances() {}
 
-    /** An aggregate over the sends that a refund has begun. */
+    /** A subquery that aggregates over the sends that the selected refund has begun. */
     private static <T> Field<T> ofSends(String aggregate, DataType<T> type) {
         return DSL.field(
                 "(SELECT " + aggregate
@@ -92,7 +92,6 @@ public final class Balances {
                 REFUND_JOBS.ID);
     }
 
-    /** The registration in that row. */
     public static Payment payment(PaymentsRecord row) {
         return new Payment(
                 new Scope(row.getScope()),
@@ -101,7 +100,7 @@ public final class Balances {
                 new Money(row.getCapturedMinor(), row.getCurrency()));
     }
 
-    /** The row of a payment that is not stored yet, without its time. */
+    /** The row for a payment that is not stored yet, with a zero balance and without {@code created_at}. */
     public static PaymentsRecord newRow(Payment payment) {
         var row = new PaymentsRecord();
         row.setScope(payment.scope().value());
@@ -123,7 +122,6 @@ public final class Balances {
         return sql.fetch(PAYMENTS, PAYMENTS.SCOPE.eq(scope), PAYMENTS.PAYMENT_ID.in(paymentIds));
     }
 
-    /** The payment at its provider. */
     public static Payment.At at(PaymentsRecord payment) {
         return new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
     }
@@ -139,10 +137,7 @@ public final class Balances {
                 table, payment.provider(), payment.account(), payment.providerPaymentId());
     }
 
-    /**
-     * Reads the payment without a lock, so move no money because of it. Null if this caller has no such
-     * payment.
-     */
+    /** Reads the payment without a lock, so never move money because of the result. Null if this caller has no such payment. */
     public static @Nullable PaymentsRecord find(DSLContext sql, String scope, String paymentId) {
         return sql.selectFrom(PAYMENTS).where(is(scope, paymentId)).fetchOne();
     }
@@ -172,7 +167,7 @@ public final class Balances {
                 payment.getPaymentId()));
     }
 
-    /** Sets the columns that follow from the books, without writing them. */
+    /** Copies the sums of the books into the payment's balance columns. Does not write the row. */
     public static void set(PaymentsRecord payment, PaymentBooks books) {
         PaymentBooks.Sums sums = books.sums();
         payment.setReservedMinor(sums.reserved());
@@ -182,7 +177,10 @@ public final class Balances {
         payment.setPlain(books.isPlain());
     }
 
-    /** The books of a locked, plain payment. Reads the refunds that are not {@code summed}, and the one with this id if there is one. */
+    /**
+     * The books of a locked, {@linkplain PaymentBooks#isPlain plain} payment. Reads only the refunds whose column {@code summed} is false,
+     * and the refund with this id. The amounts of all other refunds are taken from the payment's stored balance.
+     */
     static PaymentBooks summedBooks(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
         var read = sql.select(REFUND_COLUMNS)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
@@ -203,7 +201,7 @@ public final class Balances {
         return summedBooks(payment, refunds, outflows);
     }
 
-    // Operators' answers are about suspects, and a plain payment has none.
+    // No suspect_answers are read: they are about money that may have paid a debt twice, and a plain payment has none.
     static PaymentBooks summedBooks(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
         return books(payment, refunds, outflows, List.of(), PaymentBooks.Read.NOT_NEEDED)
                 .completedTo(payment.getReservedMinor(), payment.getRefundedMinor());
@@ -231,10 +229,10 @@ public final class Balances {
                 books(sql, payment.getScope(), List.of(payment)).get(payment.getPaymentId()));
     }
 
-    /** Reads our records of several payments of one caller, by payment id. */
+    /** Reads the books of several payments of one caller. Returns them by payment id. */
     public static Map<String, PaymentBooks> books(DSLContext sql, String scope, List<PaymentsRecord> payments) {
         List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
-        // Outflows first: without the lock, each must still find the refund that it pays.
+        // Outflows are read before refunds, so that even without the lock every outflow finds the refund that it pays.
         Map<String, List<Outflow>> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
                 .where(OUTFLOWS.SCOPE.eq(scope), OUTFLOWS.PAYMENT_ID.in(ids))
                 .orderBy(OUTFLOWS.ID)
@@ -261,7 +259,7 @@ public final class Balances {
                                 PaymentReads.needed(sql, payment))));
     }
 
-    /** What the refund's caller last heard that the provider has paid, even if it came back; null if nothing. */
+    /** The amount that the caller was last told the provider has paid for this refund, even if it came back since; null if none. */
     public static @Nullable Money moved(Record job) {
         Long minor = job.get(REFUND_JOBS.MOVED_MINOR);
         return minor == null

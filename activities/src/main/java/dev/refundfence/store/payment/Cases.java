@@ -17,7 +17,7 @@ import org.jooq.DSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a payment's rows in {@code cases} equal to what {@link PaymentBooks#cases} says. Runs in the caller's transaction. */
+/** Keeps a payment's rows in {@code cases} (questions for operators) equal to {@link PaymentBooks#cases}, in the current transaction. */
 public final class Cases {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cases.class);
@@ -36,7 +36,7 @@ public final class Cases {
         return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.facts());
     }
 
-    /** Operators may have accepted a difference because of a dispute, which is now won.  */
+    /** Reopens the payment's accepted cases after a won dispute, because operators may have counted on that dispute's money. */
     static void reopen(LockedPayment locked) {
         DSLContext sql = locked.sql;
         PaymentsRecord payment = locked.row;
@@ -47,8 +47,8 @@ public final class Cases {
     }
 
     /**
-     * Has these confirmed outflows of the locked payment polled. Its cases rest on them from now on. No money has changed, so each
-     * case keeps its id and its acceptance.
+     * Starts polling the selected confirmed outflows at the provider. A case's digest covers the polled outflows, so the digests are
+     * recomputed. No money has changed, so each case keeps its id, and stays accepted if it was.
      */
     public static void watchOutflows(LockedPayment payment, Predicate<Outflow> which) {
         DSLContext sql = payment.sql;
@@ -64,7 +64,7 @@ public final class Cases {
         for (CasesRecord stored : of(sql, payment.row)) {
             int at = before.indexOf(stored.getDigest());
             if (at >= 0) {
-                // The application's user may not update what a case rests on.
+                // Delete and insert, because the application's database user may not update the digest.
                 stored.delete();
                 stored.setDigest(digest(after.get(at)));
                 stored.insert();
@@ -72,7 +72,7 @@ public final class Cases {
         }
     }
 
-    /** The payment must be locked. */
+    /** Inserts the new cases and deletes the stored ones that no longer hold. The payment must be locked. */
     static void store(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
         Map<String, PaymentBooks.Case> missing = new LinkedHashMap<>();
         cases.forEach(open -> missing.put(digest(open), open));
@@ -92,7 +92,6 @@ public final class Cases {
                     .set(CASES.DIGEST, digest)
                     .set(CASES.OPENED_AT, DatabaseClock.NOW)
                     .execute();
-            // The runbook finds this line by its first word.
             Transactions.afterCommit(
                     sql,
                     () -> LOG.warn(

@@ -23,8 +23,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores and reads the reports of disputes, and says which of them counts. Each dispute has one row for each status that was reported,
- * because a dispute can be lost, won and lost again.
+ * Stores and reads what providers report about disputes, and derives a dispute's current status. A dispute has one row for each status
+ * (open, won, lost), with the newest report of that status, because a dispute can be lost, won and lost again.
  */
 public final class DisputeReports {
     /** The payment id of the reports that name no payment, such as Adyen's later events of a dispute. */
@@ -32,7 +32,7 @@ public final class DisputeReports {
 
     private DisputeReports() {}
 
-    /** The date of the newest event of each of the payment's disputes and statuses. No read changes them. */
+    /** The dates of the newest webhook events of the payment's disputes, one for each stored status. A payment read changes none. */
     public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DISPUTE_REPORTS.EVENT_AT)
                 .from(DISPUTE_REPORTS)
@@ -42,9 +42,9 @@ public final class DisputeReports {
     }
 
     /**
-     * Stores the report, unless one of that status is stored that is not older. Returns whether it was stored.
+     * Stores the report, unless the stored report of the same status is at least as new. Returns whether it was stored.
      *
-     * @param shown whether a read of the payment has shown it, which makes it the newest report
+     * @param fromRead true if the report comes from reading the payment at the provider, and so is the newest; false for a webhook
      * @param earlier the dispute's stored reports
      */
     static boolean save(
@@ -61,7 +61,7 @@ public final class DisputeReports {
         }
         boolean isFirst = find(earlier, dispute.status()) == null;
         if (isFirst) {
-            // A payment that is not registered has no row to lock, so another report may have been faster.
+            // An unregistered payment has no row to lock, so a concurrent report may have inserted this row first.
             sql.execute(
                     "{0} ON DUPLICATE KEY UPDATE closed = closed",
                     sql.insertInto(DISPUTE_REPORTS)
@@ -82,7 +82,7 @@ public final class DisputeReports {
         return isFirst || renewed == 1;
     }
 
-    /** Keeps a report that names no payment. Returns the payment's ids as the dispute's other reports name them; empty if none does yet. */
+    /** Stores a report that names no payment. Returns the payment's ids from the dispute's other reports; empty if none has any. */
     public static List<String> keep(DSLContext sql, String provider, String account, Dispute dispute) {
         var nowhere = new Payment.At(provider, account, NO_PAYMENT);
         save(sql, nowhere, dispute, false, of(sql, nowhere, dispute.id()));
@@ -93,7 +93,7 @@ public final class DisputeReports {
                 : known;
     }
 
-    /** The kept reports of this report's dispute, for the payment that this report names. */
+    /** The reports of this dispute that were stored without a payment, completed with the payment ids of {@code named}. */
     public static List<Dispute> kept(DSLContext sql, String provider, String account, Dispute named) {
         return awaited(sql, ofDispute(new Payment.At(provider, account, NO_PAYMENT), named.id()))
                 .map(kept -> new Dispute(
@@ -136,8 +136,9 @@ public final class DisputeReports {
     }
 
     /**
-     * Also waits for the reports that other transactions are storing, for the cases in which there is no payment to lock. If two
-     * transactions wait for each other's report, the database rolls one back, and its retry sees the other's.
+     * Reads reports with a shared lock, which waits for transactions that are storing one. This replaces the payment's lock where the
+     * payment is not known or not registered. If two transactions wait for each other's report, the database rolls one back, and its retry
+     * sees the other's report.
      */
     static Result<DisputeReportsRecord> awaited(DSLContext sql, Condition which) {
         // MariaDB does not support jOOQ's FOR SHARE.
@@ -157,12 +158,12 @@ public final class DisputeReports {
                 .toList();
     }
 
-    /** Null if the report names none. */
+    /** The disputed amount; null if the report has none. */
     public static @Nullable Money amount(DisputeReportsRecord report) {
         return report.getAmountMinor() == null ? null : new Money(report.getAmountMinor(), report.getCurrency());
     }
 
-    /** A dispute is open again if that is newer than all its results. Until the next result, the last one decides about the money. */
+    /** A dispute is open if its report "open" is newer than its reports "won" and "lost". Otherwise the deciding report counts. */
     static Status standing(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord open = find(reports, Status.OPEN);
         boolean isNewest =
@@ -170,8 +171,8 @@ public final class DisputeReports {
         return isNewest ? Status.OPEN : status(deciding(reports));
     }
 
-    // A bank may reverse its decision (Stripe's "late win"). Unless the win is known to be newer, the money counts as
-    // gone.
+    // The report that decides about the money. A bank may reverse a loss (Stripe's "late win"), but a win beats a loss
+    // only if it is known to be newer.
     static DisputeReportsRecord deciding(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord won = find(reports, Status.WON);
         DisputeReportsRecord lost = find(reports, Status.LOST);
@@ -182,8 +183,8 @@ public final class DisputeReports {
     }
 
     /**
-     * Whether the reports leave the result in doubt. It has the same date as an opening, so that either may be the later: Stripe dates events
-     * to the second. Or it is a win of less than was disputed.
+     * Whether only a read of the payment can tell the dispute's result. That is so if the result has the same date as the report "open"
+     * (Stripe dates events to the second, so either may be the later), or if less was won than was disputed.
      */
     static boolean isUnclear(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord result = deciding(reports);
@@ -215,7 +216,7 @@ public final class DisputeReports {
         return Status.valueOf(report.getStatus().toUpperCase(Locale.ROOT));
     }
 
-    /** Events are dated by the provider's clock, which may be ahead of ours. */
+    /** Now, or just after the newest report if that is later: events are dated by the provider's clock, which may be ahead of ours. */
     private static Instant after(List<DisputeReportsRecord> reports, Instant now) {
         return reports.stream()
                 .map(report -> latestTime(report).plus(1, ChronoUnit.MICROS))

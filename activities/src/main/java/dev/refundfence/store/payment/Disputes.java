@@ -35,8 +35,8 @@ import org.jooq.impl.DSL;
 
 /**
  * Keeps a payment in line with the reports of its disputes, in whatever order the reports and the payment arrive
- * (docs/explanation/disputes.md). An open dispute sets {@code payments.dispute_open}, and a lost one is an outflow. Works in the
- * transaction of its caller, which then updates the payment's holds.
+ * (docs/explanation/disputes.md). An open dispute sets {@code payments.dispute_open}, and a lost one is an outflow. Runs in the current
+ * transaction, which must update the holds of the payment's refunds afterwards.
  */
 public final class Disputes {
 
@@ -48,16 +48,16 @@ public final class Disputes {
     }
 
     /**
-     * Stores a report for one id of a payment. Idempotent. Returns whether it is news about a registered payment.
+     * Stores a dispute's report under one provider id of a payment. Idempotent. Returns whether it was new for a registered payment.
      *
-     * @param shown whether a read of the payment has just shown it; otherwise it is an event
+     * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
     public static boolean store(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
         List<DisputeReportsRecord> earlier = DisputeReports.of(sql, at, dispute.id());
         boolean isSaved = DisputeReports.save(sql, at, dispute, shown, earlier);
-        // Locked again, because a registration that began meanwhile may have missed this report.
+        // Look for the payment after saving, because a concurrent registration may have missed this report.
         LockedPayment payment = LockedPayment.lock(sql, at);
-        // Only one report of each status is kept, so the registration could not see that two amounts were reported.
+        // Only the newest loss is kept, so a later registration could not see that two amounts were reported.
         if (payment == null && isLossOfAnotherAmount(dispute, earlier)) {
             PaymentReads.requestOnceRegistered(sql, at);
         }
@@ -81,8 +81,8 @@ public final class Disputes {
     }
 
     /**
-     * A read may have shown this loss before its event came. The event may still be the newer of the two, so another amount
-     * causes a read. It may also be a second loss, which operators did not see when they dismissed the first.
+     * Applies the webhook of a loss for which a newer report is stored, as when a read showed the loss first. The webhook may still be
+     * news: another amount causes a read, and a new event date may be a second loss, which counts even if operators dismissed the first.
      */
     private static boolean applyOldLoss(LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
         boolean isNewEvent = event.reportedAt() != null
@@ -104,12 +104,13 @@ public final class Disputes {
     }
 
     /**
-     * Books a loss that the payment's caller reports. Returns whether the id is new or the amount is higher than before.
-     * A repeat may be a second loss of the same dispute, so it puts a dismissed loss in doubt.
+     * Counts a lost dispute that the caller reports. Returns whether the dispute is new or its amount has risen. If operators have
+     * dismissed the loss, a repeated report is stored as a hint against that, because the same dispute may have been lost again.
      */
     public static boolean storeCallersLoss(LockedPayment payment, String disputeId, Money lost) {
         PaymentsRecord row = payment.row;
-        // A caller's ids are unique only within a payment. A provider's ids have no colon, so the two never meet.
+        // A caller's dispute ids are unique only within a payment. Providers' ids have no colon, so they cannot
+        // collide.
         String reference = "caller:" + disputeId + "@" + row.getScope() + "/" + row.getPaymentId();
         Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.CURRENT, false);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference);
@@ -134,16 +135,16 @@ public final class Disputes {
         return isHigher;
     }
 
-    /** Sets or clears the caller's mark. */
+    /** Sets or clears the caller's own statement that the payment is disputed. */
     public static void mark(LockedPayment payment, boolean disputed) {
         if (payment.row.getMarkedDisputed() && !disputed) {
-            // The caller's dispute may be newer than a read that is under way, and open or lost.
+            // A read that is under way may have begun before the caller's dispute, so it must not allow a send.
             PaymentReads.outdate(payment);
         }
         payment.row.setMarkedDisputed(disputed);
     }
 
-    /** Ends an open dispute on the word of two operators, until the provider reports it anew. Changes no outflow. */
+    /** Closes an open dispute by the decision of two operators, until the provider reports it again. Changes no outflow. */
     public static void close(LockedPayment payment, String disputeId) {
         payment.sql
                 .update(DISPUTE_REPORTS)
@@ -153,7 +154,7 @@ public final class Disputes {
         updateOpen(payment);
     }
 
-    /** Applies a file's chargeback, with the payment that the provider has named for that dispute if the file names none or another. */
+    /** Applies a settlement file's chargeback line. If the provider has named another payment for that dispute, the provider wins. */
     public static void learnLine(DSLContext sql, LockedOutflow outflow, Origin origin, ReportedRefund line) {
         List<String> ids =
                 DisputeReports.paymentIds(sql, origin.provider(), origin.account(), line.providerRefundId()).stream()
@@ -164,16 +165,19 @@ public final class Disputes {
             return;
         }
         outflow.learn(new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
-        // The line's id may be the mistake, and its payment the truth.
+        // The line may have the right payment and a wrong dispute id, so read the line's payment too.
         PaymentReads.requestIfPassedOver(sql, outflow.row(), line.providerPaymentIds());
     }
 
-    /** A payment has at most two ids, and a line may have one of them beside the id of another payment. */
+    /** A payment has at most two provider ids. A line also differs if it has one of the two, together with a third id. */
     private static boolean differ(List<String> providers, List<String> lines) {
         return Collections.disjoint(providers, lines) || (providers.size() == 2 && !providers.containsAll(lines));
     }
 
-    /** If something else was reported or decided while the read was under way, only a new read can tell which is newer. */
+    /**
+     * Requests another read, and returns true, if the result of a read that lasted {@code took} may be outdated. That is so if a different
+     * report of the dispute arrived meanwhile, or if the read shows a win and operators confirmed the loss meanwhile.
+     */
     public static boolean readAgainIfOvertaken(DSLContext sql, Payment.At at, Dispute shown, Duration took) {
         LockedPayment payment = LockedPayment.lock(sql, at);
         Instant now = DatabaseClock.read(sql);
@@ -198,7 +202,7 @@ public final class Disputes {
         return true;
     }
 
-    /** A file may have named another payment for this dispute. */
+    /** Moves the dispute's unproven outflow off the payment that a settlement file named, if the provider names another payment. */
     private static void takeOffWrongPayment(DSLContext sql, Payment.At at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
@@ -220,7 +224,7 @@ public final class Disputes {
         }
     }
 
-    /** {@code earlier}: the dispute's reports before this one. */
+    /** Updates the payment after a new report was saved. {@code earlier}: the dispute's reports before that one. */
     private static void apply(
             LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean shown) {
         List<DisputeReportsRecord> reports = DisputeReports.of(payment.sql, payment.at(), dispute.id());
@@ -231,7 +235,8 @@ public final class Disputes {
 
         boolean moved = false;
         if (is(deciding(reports), dispute.status())) {
-            // Operators who confirm a won dispute say that it was lost again, so any later read of a win is news.
+            // Operators may have confirmed a loss although the provider reported a win. So a read that shows a win is
+            // news even if the stored status is "won" already.
             boolean isNews = dispute.status() != Status.OPEN && (changed || !shown || status == Status.WON);
             moved = book(payment, reports, isNews);
         }
@@ -240,16 +245,17 @@ public final class Disputes {
             Cases.reopen(payment);
             Outflows.doubtCallersLosses(payment);
         }
-        // Events and reads are dated by two clocks, and a slow read can be older than an event that came meanwhile.
+        // A changed result is checked by a read, because the order of reports is uncertain: events and reads are dated
+        // by different clocks, and a slow read can be older than an event that came meanwhile.
         boolean overturns = (changed || moved) && !earlier.isEmpty() && (shown || !is(deciding(earlier), Status.OPEN));
-        // A late event or a slow read of a win may be older than a second chargeback that a file has shown.
+        // A win that frees money is checked too: it may be older than a second chargeback in a settlement file.
         boolean freesMoney = moved && status == Status.WON;
         if (status != dispute.status() || overturns || freesMoney || (!shown && DisputeReports.isUnclear(reports))) {
             PaymentReads.request(payment);
         }
     }
 
-    /** Whether the provider or one of its files has reported a win or a loss for this payment. */
+    /** Whether the provider or a settlement file has reported a won or lost dispute of this payment. */
     private static boolean hasProvidersResult(DSLContext sql, PaymentsRecord payment) {
         return DisputeReports.byDispute(sql, payment).stream().anyMatch(reports -> standing(reports) == Status.WON)
                 || sql.fetchExists(
@@ -259,7 +265,7 @@ public final class Disputes {
                         OUTFLOWS.SOURCE.ne(Outflow.Source.CALLER.word()));
     }
 
-    /** Applies earlier reports to a payment that this transaction has inserted. Returns whether there were any. */
+    /** Applies the reports that arrived before this transaction registered the payment. Returns whether there were any. */
     static boolean applyEarlier(DSLContext sql, Payment.At at) {
         Collection<Result<DisputeReportsRecord>> disputes = DisputeReports.awaited(
                         sql, Balances.is(DISPUTE_REPORTS, at))
@@ -271,7 +277,8 @@ public final class Disputes {
             for (List<DisputeReportsRecord> reports : disputes) {
                 boolean freesMoney = book(payment, reports, false) && is(deciding(reports), Status.WON);
                 boolean overturns = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
-                // The same reports are in doubt as for a registered payment. Any other old result is only checked.
+                // An uncertain result stops sends until the payment is read. Any other result is read in the
+                // background.
                 if (freesMoney || overturns || DisputeReports.isUnclear(reports)) {
                     PaymentReads.request(payment);
                 } else if (!is(deciding(reports), Status.OPEN)) {
@@ -288,10 +295,11 @@ public final class Disputes {
     }
 
     /**
-     * Confirms or reverses the outflow of one dispute, as its reports say. A dispute that was never lost has one only if a file shows it.
-     * Returns whether that has changed.
+     * Confirms the dispute's outflow if the dispute is lost, and reverses it if it is won. A dispute that was never lost has an outflow
+     * only if a settlement file shows a chargeback. Returns whether the outflow has changed.
      *
-     * @param isNews whether a result has just been reported. A loss then beats any decision of operators, and a win an earlier one
+     * @param isNews whether a result has just been reported. A loss then overrides any decision of operators about the outflow, and a win
+     *     overrides a decision that is older than the win
      */
     private static boolean book(LockedPayment locked, List<DisputeReportsRecord> reports, boolean isNews) {
         DSLContext sql = locked.sql;

@@ -48,7 +48,7 @@ public final class LockedOutflow {
         return Objects.requireNonNull(lock(sql, "id = ?", id));
     }
 
-    /** Locks that outflow. If it is new, nothing is known about it yet. Lock the payment first that it is thought to be of. */
+    /** Locks the outflow with this reference, or inserts it as one that does not count yet. Lock its expected payment first. */
     public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, Outflow.Kind kind, String reference) {
         String which = "provider = ? AND provider_account = ? AND kind = ? AND reference = ?";
         LockedOutflow known = lock(sql, which, origin.provider(), origin.account(), kind.word(), reference);
@@ -82,7 +82,7 @@ public final class LockedOutflow {
         return row.getScope() == null ? null : LockedPayment.lockExisting(sql, row.getScope(), row.getPaymentId());
     }
 
-    /** Books the usual refund, whose outflow nobody has reported before, with one statement. Returns false if one has. */
+    /** Fast path for a succeeded refund: inserts its confirmed outflow in one statement. Returns false if that outflow exists already. */
     public static boolean tryToAddBooked(
             LockedPayment payment, RefundJobsRecord job, Outflow.Source source, Instant now) {
         OutflowsRecord row = new OutflowsRecord();
@@ -109,7 +109,7 @@ public final class LockedOutflow {
         // The server counts an inserted row as one and a changed row as two.
         boolean isNew = PlainSql.execute(payment.sql, text, values.toArray()) == 1;
         if (isNew) {
-            // Plain books compare no ids, and other books are read anew.
+            // A placeholder id is enough: plain books compare no outflow ids, and any other books are read again.
             row.setId(0L);
             payment.change(job.getId(), books -> books.with(Outflows.of(row)));
         }
@@ -130,10 +130,10 @@ public final class LockedOutflow {
     }
 
     /**
-     * Applies a hint or a proof.
+     * Applies a report about this outflow. A hint may only add to what is known, while a proof replaces it.
      *
-     * @param job the refund that the report names, locked; null if none
-     * @return false if the provider has proven before that this outflow pays another refund; it is then only looked up again
+     * @param job the locked refund that the report names; null if it names none
+     * @return false if the provider has proven before that this outflow pays another refund; the report then only causes a look-up
      */
     public boolean learn(ReportedRefund told, Origin origin, @Nullable RefundJobsRecord job) {
         OutflowStatus status = outflow().status();
@@ -143,7 +143,8 @@ public final class LockedOutflow {
             hint(status.hinted(Status.UNKNOWN, refutable, true, now));
             return false;
         }
-        // A line may have the right payment and a wrong id, so a payment that loses one is read.
+        // A settlement line may have the right payment and a wrong refund id. So if the outflow moves away from the
+        // payment that a file or an operator named, that payment is read at the provider.
         boolean mayBeMisplaced =
                 status.proven() == null && (refutable || outflow().source().isRefutable());
         List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
@@ -154,7 +155,8 @@ public final class LockedOutflow {
                 PaymentReads.requestIfPassedOver(sql, row, namedBefore);
                 PaymentReads.requestIfPassedOver(sql, row, refutable ? told.providerPaymentIds() : List.of());
             }
-            // What operators have confirmed was about another payment or amount, so the hint does not agree with it.
+            // If the hint changes the payment or the amount that operators decided on, its "succeeded" does not confirm
+            // their decision. It is stored as "unknown", which causes a look-up.
             boolean differs = !paymentOf(before).equals(paymentOf(row))
                     || !Objects.equals(stored, outflow().amount());
             Status says =
@@ -167,7 +169,8 @@ public final class LockedOutflow {
         if (told.amount() != null) {
             setAmount(told.amount());
         }
-        // A webhook that is taken as proof counts against a dismissal at least as much as one that is not.
+        // A webhook of a success makes a refund count again that operators have dismissed. That must also hold where
+        // webhooks are proofs, although a repeated proof alone would leave the dismissal standing.
         if (origin.source() == Outflow.Source.EVENT
                 && outflow().kind() == Outflow.Kind.REFUND
                 && status.overruled()
@@ -176,7 +179,8 @@ public final class LockedOutflow {
             status = status.hinted(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
         }
         set(status.proven(told.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
-        // Where a slow reply and another proof say "pending" and "succeeded", only a new look-up tells which is newer.
+        // The reply to our call may be older than the stored proof. If one says "pending" and the other "succeeded",
+        // only a new look-up tells which is current.
         boolean mayBeSlow = origin.source() == Outflow.Source.SEND
                 || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.CURRENT);
         boolean disagree = told.status() == Status.SUCCEEDED
@@ -193,20 +197,24 @@ public final class LockedOutflow {
         hint(outflow().status().hinted(Status.PENDING, false, origin.failureIsFinal(), now));
     }
 
-    /** A hint fills in what is unknown and raises the amount. The provider's own also corrects people. A file changes nothing that
-     * two operators have decided, and no amount that the provider has left open. */
+    /**
+     * Takes the payment and the amount from a hint. A hint fills in what is unknown, and may raise the amount. The provider's hint also
+     * replaces what a settlement file or an operator said: for example, a file has 30.00 and the webhook 25.00, so 25.00 count. A file's
+     * hint changes nothing that two operators have decided, and sets no amount that the provider has left unknown.
+     */
     private void add(ReportedRefund told, Origin origin, @Nullable RefundJobsRecord job) {
         boolean fromProvider = !origin.source().isRefutable();
         boolean onlyPeople = outflow().source().isRefutable() && !row.getOverruled();
         boolean names = job != null || !told.providerPaymentIds().isEmpty();
         boolean corrects = fromProvider && onlyPeople && names;
-        // A key alone does not move what the provider has listed under another payment.
+        // A report that names only one of our refunds does not move an outflow that the provider put on another
+        // payment.
         boolean staysPlaced = job != null
                 && told.providerPaymentIds().isEmpty()
                 && !onlyPeople
                 && row.getScope() != null
                 && !paymentOf(row).equals(List.of(job.getScope(), job.getPaymentId()));
-        // A line that names only the charge must not erase the other id, under which its payment may be registered.
+        // A line with only one of the two known payment ids must not erase the other, which may be registered later.
         boolean addsNoId = job == null
                 && row.getScope() == null
                 && Outflows.paymentIds(row).containsAll(told.providerPaymentIds());
@@ -235,7 +243,10 @@ public final class LockedOutflow {
         }
     }
 
-    /** Operators may have booked the id of another payment's refund, which must stop that payment's sends. */
+    /**
+     * Whether the provider's hint may set the payment. An outflow that operators have confirmed moves only to another registered payment:
+     * they may have booked the id of that payment's refund, which must stop that payment's sends.
+     */
     private boolean providerMayPlace(ReportedRefund told) {
         return !row.getOverruled()
                 || !outflow().counts()
@@ -243,7 +254,10 @@ public final class LockedOutflow {
                         && Outflows.namesAnotherPayment(sql, row, told, row.getScope(), row.getPaymentId()));
     }
 
-    /** A file takes no money off a registered payment, and its line of a return takes none off any. */
+    /**
+     * Whether a settlement line may set the payment. It never moves a counting outflow off a registered payment, and the line of a failed
+     * refund does not move one off an unregistered payment either.
+     */
     private boolean fileMayPlace(ReportedRefund told, boolean onlyPeople) {
         boolean mayMove =
                 onlyPeople && (!outflow().counts() || (row.getScope() == null && told.status() != Status.FAILED));
@@ -253,7 +267,7 @@ public final class LockedOutflow {
                         && Outflows.paymentIds(row).isEmpty());
     }
 
-    /** {@code idsDecide}: whether the payment's ids count for more than the refund that the report names. */
+    /** Links the outflow to {@code job}, or else to the payment with these ids. If they disagree, {@code idsDecide} prefers the ids. */
     private void place(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean idsDecide) {
         boolean onItsPayment = job != null
                 && (!idsDecide
@@ -266,8 +280,8 @@ public final class LockedOutflow {
         } else if (!paymentIds.isEmpty()) {
             row.setProviderPaymentId(paymentIds.getFirst());
             row.setOtherPaymentId(paymentIds.size() < 2 ? null : paymentIds.getLast());
-            // Written before the payments are read, so that a registration that this read misses waits for the row and
-            // adopts it.
+            // Write the ids before looking for the payment. A concurrent registration that we miss then waits for this
+            // row, and attaches the outflow itself.
             sql.update(OUTFLOWS)
                     .set(OUTFLOWS.PROVIDER_PAYMENT_ID, row.getProviderPaymentId())
                     .set(OUTFLOWS.OTHER_PAYMENT_ID, row.getOtherPaymentId())
@@ -282,7 +296,7 @@ public final class LockedOutflow {
         }
     }
 
-    /** Makes it an outflow of that payment; null if its payment is not registered. */
+    /** Moves the outflow to this payment, which unlinks it from any refund of another payment. Null for an unregistered payment. */
     public void belongTo(@Nullable PaymentsRecord payment) {
         boolean same = payment != null
                 && payment.getScope().equals(row.getScope())
@@ -294,7 +308,7 @@ public final class LockedOutflow {
         }
     }
 
-    /** Takes it off its payment. It waits for a payment with that id at the provider, unless the provider has named its payment. */
+    /** Detaches the outflow from its payment, whose provider id is being corrected. A later registration of the old id gets it. */
     void leave(String providerPaymentId) {
         if (row.getProviderPaymentId() == null) {
             row.setProviderPaymentId(providerPaymentId);
@@ -307,18 +321,18 @@ public final class LockedOutflow {
         row.setSource(Outflow.Source.HISTORY.word());
     }
 
-    /** Says that it pays that refund, although it was made outside. It is then no history, which pays no request's debt. */
+    /** Records that this outflow, which was made outside, pays that refund. It then ceases to be {@linkplain Outflow#isHistory history}. */
     public void assignTo(RefundJobsRecord job) {
         if (outflow().isHistory()) {
             row.setSource(Outflow.Source.CALLER.word());
         }
         pay(job);
         row.setAssigned(true);
-        // This is news to operators who have answered that the two are different debts.
+        // A new counted_at invalidates an earlier both_owed, by which operators called the two different debts.
         row.setCountedAt(now);
     }
 
-    /** Makes it pay that refund, which must be locked. */
+    /** Records that this outflow is the money of that refund, which must be locked. */
     public void pay(RefundJobsRecord job) {
         if (paysAnother(job)) {
             payNone();
@@ -338,7 +352,7 @@ public final class LockedOutflow {
         row.setBookedAt(null);
     }
 
-    /** Makes it the outflow that this refund, which must be locked, is booked as. */
+    /** Records that the locked refund has succeeded as this outflow, in place of any outflow that it was booked as before. */
     public void bookAs(RefundJobsRecord job, Instant at) {
         boolean madeOutside = row.getJobId() == null && outflow().counts();
         pay(job);
@@ -352,13 +366,13 @@ public final class LockedOutflow {
         row.setCurrency(amount == null ? null : amount.currency());
     }
 
-    /** Sets the status after a hint. Unless that agreed with our records, a look-up is due. */
+    /** Sets the status that results from a hint. If the hint contradicts our records, {@link #save} makes a look-up due. */
     public void hint(OutflowStatus status) {
         hinted |= status.isInDoubt();
         set(status);
     }
 
-    /** Has it polled from now on. */
+    /** Makes the outflow be looked up periodically from now on, even after a proof. */
     public void watch() {
         row.setWatched(true);
         hinted |= row.getNextLookUpAt() == null;
@@ -375,13 +389,13 @@ public final class LockedOutflow {
         row.setNextLookUpAt(wait == null ? null : now.plus(wait));
     }
 
-    /** Raises the fence, and keeps other look-ups away for {@code lease}. */
+    /** Claims a look-up: raises {@code attempt}, which invalidates earlier claims, and postpones the next look-up by {@code lease}. */
     public void claim(Duration lease) {
         row.setAttempt(row.getAttempt() + 1);
         row.setNextLookUpAt(now.plus(lease));
     }
 
-    /** Whether its payment is ours, or may turn out to be. */
+    /** Whether the outflow's payment is registered, or a look-up may still show that it is. */
     public boolean mayBeOurs() {
         List<String> ids = Outflows.paymentIds(row);
         return row.getScope() != null
@@ -389,10 +403,13 @@ public final class LockedOutflow {
                         && (ids.isEmpty() || Outflows.mayLackAnId(outflow().source(), ids)));
     }
 
-    /** Writes the row and its outgoing event, and tells its payment. Call it once. Returns whether anything changed that our records rest on. */
+    /**
+     * Writes the row, updates the payment's balance and publishes the caller's event. Call it once. Returns whether a fact has changed on
+     * which the balance, a case or an operator's decision depends.
+     */
     public boolean save() {
         Outflow was = Outflows.of(before);
-        // It may begin to count for its payment long after we first heard of it.
+        // An outflow may begin to count long after we first heard of it, so keep the earliest time at which it existed.
         if (was.kind() == Outflow.Kind.REFUND) {
             wasMadeBy(before.getHintedAt());
             wasMadeBy(was.countedAt() == null ? Outflows.unexplainedSince(sql, row) : was.countedAt());
@@ -409,7 +426,7 @@ public final class LockedOutflow {
                         && (row.getBookedAt() == null
                                 || !Objects.requireNonNull(payment()).row.getPlain()))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
-        // What operators said about it before does not cover another payment or amount.
+        // On another payment or with another amount it is new money, which operators' earlier answers do not cover.
         boolean isNew = moved
                 || (was.isConfirmed() && was.amount() != null && !was.amount().equals(is.amount()));
 
@@ -423,8 +440,8 @@ public final class LockedOutflow {
         if (was.counts() && !is.counts()) {
             row.setReversedAt(now);
         }
-        // A declared refund that came back or changed is history no longer, so that it can be a suspect.
-        // Example: it comes back, the shop asks for it anew, and the provider pays the old one after all.
+        // A declared earlier refund that came back or changed is no longer history, so it can stop a send. For example,
+        // it comes back, the caller asks for the money again, and the provider then pays the old refund after all.
         if (was.isHistory() && was.counts() && (!is.counts() || isNew)) {
             row.setSource(Outflow.Source.CALLER.word());
         }
@@ -434,7 +451,7 @@ public final class LockedOutflow {
         } else if (hinted || moved || (wasIdle && (changed || !was.needsLookUp()))) {
             row.setNextLookUpAt(now);
         }
-        // The new attempt fences a look-up that is under way, because its reply may be older than this change.
+        // Raising attempt discards the result of a look-up that is under way, which may be older than this change.
         if (changed || hinted) {
             row.setAttempt(row.getAttempt() + 1);
         }
@@ -476,17 +493,17 @@ public final class LockedOutflow {
         }
     }
 
-    /** Whether nothing has changed but the time by which it was made. */
+    /** Whether {@link #save} has left {@code attempt} as it was, so that the report changed no fact and caused no look-up. */
     public boolean isAsBefore() {
         return row.getAttempt().equals(before.getAttempt());
     }
 
-    /** Whether {@link #save} has stopped it from counting as confirmed. */
+    /** Whether the outflow was confirmed when it was locked, and is reversed now. */
     public boolean isNewlyReversed() {
         return Outflows.of(before).isConfirmed() && !outflow().counts();
     }
 
-    /** Null if it has no payment. */
+    /** The outflow's locked payment; null if that is unknown or not registered. */
     public @Nullable LockedPayment payment() {
         return lockPayment(sql, row);
     }

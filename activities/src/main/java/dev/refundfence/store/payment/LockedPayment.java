@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
  * A payment, locked for one transaction. Every transaction that can move or stop money takes this lock first, decides on the payment's
  * {@link PaymentBooks}, and leaves the balance and the cases to {@link #write}, which runs before the commit. Not thread-safe.
  *
- * <p>A transaction waits only for its first lock, so two cannot wait for each other. For example, a webhook moves a refund from one
+ * <p>A transaction waits only for its first lock, so two transactions cannot deadlock. For example, a webhook moves a refund from one
  * payment to another, and the second payment is busy. The transaction then starts again, and locks both in the order of their ids.
  */
 public final class LockedPayment {
 
-    /** What {@link #of(DSLContext, ResultSet)} reads from the start of a row. */
+    /** The columns that a query must select first, so that {@link #of(DSLContext, ResultSet)} can read its rows. */
     public static final String COLUMNS = PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6)";
 
     // MySQL's error for NOWAIT. MariaDB reports a lock-wait time-out.
@@ -48,7 +48,7 @@ public final class LockedPayment {
 
     public final DSLContext sql;
 
-    /** Changes to it are written before the commit. */
+    /** The payment's row. Changes to it are written before the commit. */
     public final PaymentsRecord row;
 
     /** The database's time just before the lock was taken. */
@@ -73,7 +73,7 @@ public final class LockedPayment {
         }
     }
 
-    /** Says that the transaction is about to take a lock. Returns whether that is its first, for which alone it may wait. */
+    /** Call it before taking a row lock. Returns true for the transaction's first lock, which is the only one that it may wait for. */
     public static boolean takeFirstLock(DSLContext sql) {
         Locks locks = Locks.of(sql);
         boolean isFirst = locks.isFirst;
@@ -81,7 +81,7 @@ public final class LockedPayment {
         return isFirst;
     }
 
-    /** Null if this caller has no such payment. */
+    /** Locks the payment; null if this caller has no such payment. */
     public static @Nullable LockedPayment lock(DSLContext sql, String scope, String paymentId) {
         for (LockedPayment held : Locks.of(sql).held.values()) {
             if (held.row.getScope().equals(scope) && held.row.getPaymentId().equals(paymentId)) {
@@ -96,7 +96,7 @@ public final class LockedPayment {
         return found.isEmpty() ? null : found.getFirst();
     }
 
-    /** Locks those of the caller's payments that are registered and that nobody else holds, without waiting. Returns them by id. */
+    /** Locks these payments of the caller, and skips those that are unregistered or locked by others. Returns them by payment id. */
     public static Map<String, LockedPayment> lockFree(DSLContext sql, String scope, List<String> paymentIds) {
         takeFirstLock(sql);
         return PlainSql.list(
@@ -109,18 +109,17 @@ public final class LockedPayment {
                 .collect(Collectors.toMap(payment -> payment.row.getPaymentId(), payment -> payment));
     }
 
-    /** Locks a payment that exists. */
     public static LockedPayment lockExisting(DSLContext sql, String scope, String paymentId) {
         return Objects.requireNonNull(lock(sql, scope, paymentId), "payments are never deleted");
     }
 
-    /** Null if it is not registered. */
+    /** Locks the payment with this id at the provider; null if it is not registered. */
     public static @Nullable LockedPayment lock(DSLContext sql, Payment.At at) {
         List<LockedPayment> found = lock(sql, at.provider(), at.account(), List.of(at.providerPaymentId()));
         return found.isEmpty() ? null : found.getFirst();
     }
 
-    /** Locks the registered ones among these payments of an account. A registration that is under way counts as a busy lock. */
+    /** Locks those of an account's payments that are registered. An uncommitted registration counts as a lock held by others. */
     public static List<LockedPayment> lock(
             DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
         Map<Payment.At, LockedPayment> held = Locks.of(sql).held;
@@ -156,7 +155,7 @@ public final class LockedPayment {
             if (mayWait || !BUSY.contains(Transactions.errorCode(e))) {
                 throw e;
             }
-            // A transaction concerns one account.
+            // All payments of one transaction belong to the same provider account.
             List<Payment.At> all = Stream.concat(wanted.get().stream(), Locks.of(sql).held.keySet().stream())
                     .toList();
             List<String> ids = all.stream().map(Payment.At::providerPaymentId).toList();
@@ -186,7 +185,10 @@ public final class LockedPayment {
         });
     }
 
-    /** Stores a new payment, which takes over what was reported about it before. Throws {@link DuplicateKeyException} if one of its ids is taken. */
+    /**
+     * Stores a new payment, and applies the outflows, disputes and read requests that were reported before its registration. Throws
+     * {@link DuplicateKeyException} if the caller's id or the provider's id of the payment is registered already.
+     */
     public static StoredPayment insert(DSLContext sql, Payment payment) {
         takeFirstLock(sql);
         PaymentsRecord row = Balances.newRow(payment);
@@ -199,7 +201,7 @@ public final class LockedPayment {
                 : new StoredPayment(payment, 0, 0, 0, 0, false);
     }
 
-    /** As {@link #insert}, for many payments of one account, with a fixed number of statements unless one was reported about. */
+    /** As {@link #insert}, for many payments of one account. Only a payment with earlier reports needs statements of its own. */
     public static void insertAll(DSLContext sql, List<Payment> payments) {
         takeFirstLock(sql);
         Instant now = DatabaseClock.read(sql);
@@ -213,7 +215,7 @@ public final class LockedPayment {
                 .forEach(at -> adoptReports(sql, at));
     }
 
-    /** The ids for which {@link #adoptReports} may find something. The locks wait for a report that is being stored, as its own do. */
+    /** The provider ids for which {@link #adoptReports} may find something. FOR UPDATE waits for reports that are being stored. */
     private static Set<String> reported(DSLContext sql, List<Payment.At> payments) {
         Payment.At account = payments.getFirst();
         Object[] ids = payments.stream().map(Payment.At::providerPaymentId).toArray();
@@ -238,7 +240,7 @@ public final class LockedPayment {
         return reported;
     }
 
-    /** Returns whether there were any. */
+    /** Applies what was reported about this provider id before it was registered. Returns whether there was anything. */
     private static boolean adoptReports(DSLContext sql, Payment.At at) {
         boolean any = Outflows.adopt(sql, at);
         any |= PaymentReads.adopt(sql, at);
@@ -255,8 +257,8 @@ public final class LockedPayment {
     }
 
     /**
-     * Replaces the registration. Under another id at the provider, the payment gives up what was reported about the old id, and takes over
-     * what was reported about the new one. Throws {@link DuplicateKeyException} if that id is taken.
+     * Replaces the registration. If the provider's id changes, the payment loses the outflows and disputes of the old id, and gets those of
+     * the new id. Throws {@link DuplicateKeyException} if the new id is registered already.
      */
     public void registerAs(Payment payment) {
         boolean moves = !payment.at().equals(at());
@@ -296,17 +298,17 @@ public final class LockedPayment {
         return new Origin(row.getProvider(), row.getProviderAccount(), source, grade, failureIsFinal);
     }
 
-    /** The books as this transaction has left them so far. Those of a plain payment have most refunds only as a sum. */
+    /** The payment's current books. For a {@linkplain PaymentBooks#isPlain plain} payment they have most refunds only as a sum. */
     public PaymentBooks books() {
         return books == null ? load(null) : books;
     }
 
-    /** The same, with this refund of the payment by itself. */
+    /** As {@link #books()}, but this refund is listed individually. */
     public PaymentBooks books(long refundId) {
         return books == null || books.find(refundId) == null ? load(refundId) : books;
     }
 
-    /** The same, with every refund by itself. */
+    /** As {@link #books()}, but every refund is listed individually. */
     public PaymentBooks allBooks() {
         return isSummed() ? Balances.books(sql, row) : books();
     }
@@ -320,7 +322,7 @@ public final class LockedPayment {
         return row.getPlain() && !needsRecount;
     }
 
-    /** Spares the usual refund the statements of {@link #books}: its own have just shown that the books have no other row. */
+    /** Saves the queries of {@link #books} when the query that locked a refund has shown that the books need no other row. */
     public void hasOnly(PaymentBooks.Refund stored) {
         if (books == null && isSummed()) {
             books = Balances.summedBooks(row, List.of(stored), List.of());
@@ -347,18 +349,18 @@ public final class LockedPayment {
         }
     }
 
-    /** Has the balance and the cases computed anew from all rows before the commit. Call it for any other change that they rest on. */
+    /** Has the balance and cases recomputed from all rows before the commit. Use it for changes that {@link #change} does not cover. */
     public void recount() {
         needsRecount = true;
         books = null;
     }
 
-    /** For a change that the books show, and that neither the balance nor a case rests on. */
+    /** Drops the cached books, after a change that affects neither the balance nor a case. */
     void forgetBooks() {
         books = null;
     }
 
-    /** Does the pending {@link #recount}s of several payments of one caller with one reading of their books. */
+    /** Performs the pending {@link #recount}s of several payments of one caller, reading all their books with the same queries. */
     public static void recountTogether(DSLContext sql, String scope, Collection<LockedPayment> payments) {
         List<LockedPayment> pending =
                 payments.stream().filter(payment -> payment.needsRecount).toList();
@@ -369,7 +371,7 @@ public final class LockedPayment {
                 sql, scope, pending.stream().map(payment -> payment.row).toList());
         for (LockedPayment payment : pending) {
             PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
-            // A plain payment has no stored case, so without a new one there is nothing to compare.
+            // A plain payment has no stored case, so the cases need storing only if a new one has appeared.
             if (!payment.row.getPlain() || !books.cases().isEmpty()) {
                 Cases.store(sql, payment.row, books.cases());
             }
@@ -383,7 +385,7 @@ public final class LockedPayment {
         books = row.getPlain() ? null : all;
     }
 
-    /** Stores the balance and the cases. Call it early only to read the stored cases in the same transaction. */
+    /** Writes the balance and the cases. It runs before every commit; call it earlier only to read them in the same transaction. */
     public void write() {
         if (needsRecount) {
             PaymentBooks all = books();

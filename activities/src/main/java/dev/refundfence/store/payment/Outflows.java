@@ -26,7 +26,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and converts rows of {@code outflows}, in the caller's transaction. Changes go through {@link LockedOutflow}. */
+/** Finds and converts rows of {@code outflows}, in the current transaction. Changes go through {@link LockedOutflow}. */
 public final class Outflows {
 
     /** Joins {@code refund_jobs} with the outflow that it is booked as, even if that was returned later. */
@@ -58,7 +58,10 @@ public final class Outflows {
         return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
     }
 
-    /** The account's newest refund that was made outside, if we confirmed it at or after {@code since}; else null. It counts even if operators have booked a refund of ours as it, but not if it is history. */
+    /**
+     * The account's newest confirmed refund that we did not send, if it was confirmed at or after {@code since}; else null. An outflow that
+     * was later assigned to one of our refunds is included. An earlier refund that the caller declared as history is not.
+     */
     public static @Nullable OutflowsRecord newestFromOutside(
             DSLContext sql, String provider, String account, Instant since) {
         // Two statements, so that each reads one range of the index.
@@ -103,7 +106,7 @@ public final class Outflows {
                 Balances.is(scope, paymentId).not());
     }
 
-    /** A refund made outside may have counted as unexplained money before the provider named it. Null if none counts. */
+    /** Since when the payment has an unexplained amount, which may be this outside refund before its id was known; null if it has none. */
     static @Nullable Instant unexplainedSince(DSLContext sql, OutflowsRecord row) {
         return row.getJobId() != null || row.getScope() == null
                 ? null
@@ -115,7 +118,7 @@ public final class Outflows {
                                 .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
     }
 
-    /** Whether a file names the payment by one id only. It may be registered under another, which a look-up shows. */
+    /** Whether a settlement line has only one of the payment's ids. It may be registered under the other, which a look-up shows. */
     static boolean mayLackAnId(Outflow.Source source, List<String> providerPaymentIds) {
         return source == Outflow.Source.SETTLEMENT && providerPaymentIds.size() == 1;
     }
@@ -168,7 +171,7 @@ public final class Outflows {
         row.setOverdue(doubt != null && doubt.overdue());
     }
 
-    /** The locked refund is no longer booked as any outflow. */
+    /** Clears {@code booked_at} on the outflows of this refund, which must be locked. */
     public static void unbook(DSLContext sql, RefundJobsRecord job) {
         sql.update(OUTFLOWS)
                 .setNull(OUTFLOWS.BOOKED_AT)
@@ -178,8 +181,8 @@ public final class Outflows {
     }
 
     /**
-     * Puts the losses in doubt that the caller has reported. For example, the shop reports a loss of 40.00, and then so does the provider.
-     * That may be one dispute or two. No look-up can tell, so the doubt ends as a case.
+     * Questions the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then so does the
+     * provider. That may be one dispute or two. No look-up can tell, so it ends as a case for operators.
      */
     public static void doubtCallersLosses(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
@@ -193,8 +196,9 @@ public final class Outflows {
     }
 
     /**
-     * Counts the money of a hint that our records lack. For example, a refunded total of 50.00 against our 30.00 counts 20.00 as
-     * unexplained. If our records lack nothing, the payment is only read. Returns false if nothing was stored but the time of a read.
+     * Applies a report that money has left the payment without a refund's id. For example, a refunded total of 50.00 against our 30.00
+     * counts 20.00 as an unexplained outflow. If the total has no new money, a read of the payment is requested instead. Returns false if
+     * the total was known, in which case at most a background read is scheduled.
      */
     public static boolean hint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
@@ -207,7 +211,8 @@ public final class Outflows {
             unexplained =
                     new Money(Math.min(locked.books().unexplained(total.minor()), Money.MAX_MINOR), total.currency());
         }
-        // A lower total may hide a return, and so may an equal one beside a new refund.
+        // The total has no new money, but it may hide a returned refund: alone if it is lower, or offset by a new
+        // refund.
         if (unexplained != null && unexplained.minor() == 0) {
             PaymentReads.request(locked);
             return true;
@@ -218,8 +223,8 @@ public final class Outflows {
     }
 
     /**
-     * Whether a total only repeats refunds that the provider has proven. For example, 500 refunds of one payment cause 500 webhooks, most
-     * of them with an outdated total. Those make a read due, but must not stop the payment's other sends.
+     * Whether a refunded total only repeats refunds that the provider has confirmed. For example, 500 refunds of one payment cause 500
+     * webhooks, most with an outdated total. An outdated total schedules a background read, but must not stop the payment's other sends.
      */
     private static boolean isEcho(LockedPayment locked, long totalMinor) {
         PaymentsRecord payment = locked.row;
@@ -242,8 +247,8 @@ public final class Outflows {
 
     /**
      * Compares our records with the refunded total in the reply that accepts a refund. For example, we have refunded 10.00 and now 30.00,
-     * and the total is 70.00. The other 30.00 were unknown to the checks before the send and may have paid the same debt, so they are a
-     * case at once.
+     * and the total is 70.00. The other 30.00 were unknown to the checks before the send and may have paid the same debt, so a case opens
+     * at once.
      */
     public static void compareTotal(LockedPayment payment, Origin origin, Money total) {
         if (payment.books().hasUndecidedExcess(total)) {
@@ -255,7 +260,10 @@ public final class Outflows {
         }
     }
 
-    /** Counts the whole payment as gone. One that is not registered yet gets an orphan, which its registration adopts. */
+    /**
+     * Handles the event that a payment was never collected, by counting the whole payment as an outflow so that nothing is refunded. If the
+     * payment is not registered, the outflow waits for its registration.
+     */
     public static void uncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
         Origin origin = from.as(Outflow.Source.UNCOLLECTED);
         String id = event.providerPaymentId();
@@ -282,8 +290,8 @@ public final class Outflows {
     }
 
     /**
-     * Example: a shop authorises 100.00, and captures and registers 60.00. The event that ends the rest names 40.00 or 100.00, and must
-     * not stop refunds of the 60.00.
+     * Whether the event is only about the part of an authorisation that was not captured. For example, a shop authorises 100.00, and
+     * captures and registers 60.00. The event that releases the rest names 40.00 or 100.00, and must not stop refunds of the 60.00.
      */
     private static boolean isOnlyTheRest(@Nullable Money uncollected, PaymentsRecord payment) {
         return uncollected != null
@@ -300,15 +308,15 @@ public final class Outflows {
                 || (was.amount() != null && was.amount().minor() < unexplained.minor())) {
             outflow.setAmount(unexplained);
         }
-        // One row stands for all such hints, so an earlier dismissal says nothing about this one.
+        // All hints with this reference share one row, so a dismissal of an earlier hint must not apply to this one.
         OutflowStatus status = was.counts() ? was.status() : OutflowStatus.NONE;
         outflow.hint(status.hinted(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();
     }
 
-    /** Counts what was reported before this transaction registered the payment. Returns whether there is any. */
+    /** Attaches the outflows that were reported before this transaction registered the payment. Returns whether there are any. */
     static boolean adopt(DSLContext sql, Payment.At at) {
-        // The locks wait for a hint that is being stored. UNION instead of OR, so that each half locks by its own
+        // FOR UPDATE waits for an outflow that is being stored. UNION instead of OR, so that each half locks by its own
         // index.
         String half = "(SELECT id, provider, provider_account, scope FROM outflows WHERE %s = ? FOR UPDATE)";
         List<Long> ids = sql
@@ -335,7 +343,8 @@ public final class Outflows {
             }
             outflow.save();
 
-            // A file's reversal may be for a part only of a loss that we never heard of.
+            // A settlement file has reversed a chargeback that we never saw. It may have reversed only a part, so read
+            // the payment.
             if (outflow.outflow().kind() == Outflow.Kind.DISPUTE
                     && outflow.row().getCountedAt() == null) {
                 PaymentReads.request(locked);

@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jooq.DSLContext;
 
-/** Tells callers of money that has left their payments without a refund of theirs. */
+/** Publishes {@code outside.booked} and {@code outside.reversed}, for money that left other than by the caller's refunds. */
 final class OutsideEvents {
 
     private OutsideEvents() {}
 
-    /** {@code moved}: whether the two rows name different payments. */
+    /** {@code moved}: whether {@code before} and {@code after} belong to different payments. */
     static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
         if (Outflows.of(after).isHistory()) {
-            // The caller has told us of it.
+            // The caller declared this earlier refund itself, so it needs no event.
             return;
         }
         boolean wasOutside = isPublished(before);
@@ -30,7 +30,7 @@ final class OutsideEvents {
         }
     }
 
-    /** Callers hear of a provider's refund that pays one of theirs by that refund's own events. */
+    /** A provider's refund that pays one of the caller's refunds is left out, because that refund has its own events. */
     private static boolean isPublished(OutflowsRecord row) {
         Outflow outflow = Outflows.of(row);
         return row.getScope() != null

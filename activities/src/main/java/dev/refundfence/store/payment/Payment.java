@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the caller
  * @param paymentId the caller's own id; same form as an operation key
- * @param at where the money was taken
+ * @param at the payment's identity at its provider
  * @param captured how much; more than zero, at most {@link Money#MAX_MINOR}
  */
 public record Payment(Scope scope, String paymentId, At at, Money captured) {
 
     /**
-     * The payment at its provider.
+     * Identifies a payment at its provider.
      *
      * @param provider the provider's name, as configured
      * @param account the merchant account, mode and region that it was taken with
@@ -25,7 +25,7 @@ public record Payment(Scope scope, String paymentId, At at, Money captured) {
      */
     public record At(String provider, String account, String providerPaymentId) {}
 
-    /** What its provider is asked about it. {@link PaymentQuery} explains the parameters. */
+    /** The query for reading this payment at its provider. {@link PaymentQuery} explains the parameters. */
     public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {
         var amount = new Money(amountMinor, captured.currency());
         return new PaymentQuery(

@@ -27,13 +27,13 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a payment is read at its provider, apart from the read before a send (docs/explanation/outflows.md).
+ * Schedules reads of a payment at its provider, other than the read before a send (docs/explanation/outflows.md).
  *
- * <p>For example, a webhook says that 10.00 of a payment is refunded, and our records have 30.00. No money can be counted, but a refund
- * may have come back. The {@link #request} makes a read due and stops the payment's sends. It also raises the payment's read version,
- * so that a read which began before the webhook does not answer it.
+ * <p>For example, a webhook says that 10.00 of a payment is refunded, and our records have 30.00, so a refund may have come back.
+ * {@link #request} then makes a read due and stops the payment's sends. It also raises the payment's read version, so that a read which
+ * began before the webhook does not count.
  *
- * <p>The static methods run in the caller's transaction. The others are thread-safe, also across processes.
+ * <p>The static methods run in the current transaction. The others are thread-safe, also across processes.
  */
 public final class PaymentReads {
     private static final Duration WHILE_DISPUTED = Duration.ofHours(6);
@@ -47,7 +47,7 @@ public final class PaymentReads {
         this.lease = lease;
     }
 
-    /** Makes a read due. No money leaves the payment until a read has explained it, or operators have accepted its case. */
+    /** Makes a read due and stops the payment's sends, until a read explains the payment or operators accept its case. */
     public static void request(LockedPayment payment) {
         insertRequest(payment.sql, payment.at());
         outdate(payment);
@@ -55,14 +55,14 @@ public final class PaymentReads {
         payment.recount();
     }
 
-    /** The same for a payment that was not registered a moment ago. The request waits for that registration. */
+    /** As {@link #request}, for a payment that was just found to be unregistered. The request takes effect when it is registered. */
     public static void requestOnceRegistered(DSLContext sql, Payment.At at) {
         insertRequest(sql, at);
-        // Again, because a registration that began meanwhile may have missed this request.
+        // Look for the payment again, because a concurrent registration may have missed this request.
         Optional.ofNullable(LockedPayment.lock(sql, at)).ifPresent(PaymentReads::request);
     }
 
-    /** An unproven outflow counts on one payment, although reports may name two. Requests a read of the one that does not have it. */
+    /** Requests a read of each payment with these ids that does not have the outflow: reports disagree, and it can count on only one. */
     static void requestIfPassedOver(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
         List<LockedPayment> named =
                 LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
@@ -80,7 +80,7 @@ public final class PaymentReads {
 
     /** Applies a request that came before this transaction registered the payment. Returns whether there is one. */
     static boolean adopt(DSLContext sql, Payment.At at) {
-        // The lock waits for a request that is being stored.
+        // FOR UPDATE waits for a request that another transaction is storing.
         boolean isRequested = sql.selectOne()
                         .from(READ_REQUESTS)
                         .where(Balances.is(READ_REQUESTS, at))
@@ -93,12 +93,12 @@ public final class PaymentReads {
         return isRequested;
     }
 
-    /** Makes a read due, which no send waits for. */
+    /** Makes a background read due. Unlike {@link #request}, it stops no send. */
     public static void schedule(LockedPayment payment) {
         payment.row.setReadDueAt(payment.lockedAt);
     }
 
-    /** No read that has begun counts any more. */
+    /** Raises the read version, so that reads which have already begun no longer count. */
     static void outdate(LockedPayment payment) {
         payment.row.setReadVersion(payment.row.getReadVersion() + 1);
     }
@@ -111,7 +111,7 @@ public final class PaymentReads {
         }
     }
 
-    /** Lets money leave the payment again. */
+    /** Deletes the payment's read request, so that its refunds can be sent again. */
     public static void endRequest(LockedPayment payment) {
         if (payment.sql
                         .deleteFrom(READ_REQUESTS)
@@ -122,9 +122,9 @@ public final class PaymentReads {
         }
     }
 
-    /** Whether the payment waits for a read. */
+    /** Whether the payment has an open read request, and whether that is overdue. */
     static PaymentBooks.Read needed(DSLContext sql, PaymentsRecord payment) {
-        // Each request raises the version, which spares most payments the statement.
+        // Every request raises read_version, so a payment with version 0 needs no query.
         Boolean overdue = payment.getReadVersion() == 0
                 ? null
                 : sql.fetchValue(READ_REQUESTS.OVERDUE, Balances.is(READ_REQUESTS, Balances.at(payment)));
@@ -137,7 +137,7 @@ public final class PaymentReads {
     /** A read that is under way. {@code version} and {@code leaseUntil} are the payment's read version and due time as the claim left them. */
     public record Claim(Payment payment, long version, Instant leaseUntil) {}
 
-    /** Claims a read that the dispatcher has admitted. Empty if it is no longer due, or cannot be made: a request is then a case at once. */
+    /** Claims a due read. Empty if it is no longer due, or if the provider cannot be read; an open request then becomes a case at once. */
     public Optional<Claim> claim(String scope, String paymentId, ProviderContract contract) {
         return transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
@@ -146,7 +146,8 @@ public final class PaymentReads {
             if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
                 return Optional.empty();
             }
-            // A list of refunds answers a request, but shows no dispute.
+            // A provider that only lists refunds is read for an open request, but not to poll a dispute, which it
+            // cannot show.
             if (!contract.terms().readsPayment()
                     && (!contract.showsOutflows() || needed(sql, row) == PaymentBooks.Read.NOT_NEEDED)) {
                 row.setReadDueAt(null);
@@ -163,7 +164,7 @@ public final class PaymentReads {
         transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lock(sql, claim.payment().at());
             if (payment == null) {
-                // Its caller has corrected its id meanwhile.
+                // The caller has corrected the payment's provider id during the read.
                 return false;
             }
             if (read instanceof PaymentRead.Shown shown && shown.refunds() != PaymentRead.Refunds.EXPLAINED) {
@@ -179,7 +180,7 @@ public final class PaymentReads {
                     && !now.isBefore(requestedAt.plus(contract.timeLimits().unknownFor()))) {
                 markOverdue(payment);
             }
-            // Any other due time is that of a newer report or claim.
+            // If the due time has changed since our claim, a newer report or claim has set it, and it stays.
             if (claim.leaseUntil().equals(payment.row.getReadDueAt())) {
                 Duration pause = pause(payment, requestedAt, read, contract, now);
                 payment.row.setReadDueAt(pause == null ? null : now.plus(pause));
@@ -188,14 +189,14 @@ public final class PaymentReads {
         });
     }
 
-    /** Counts what the provider's total has beyond our records, although its list does not name that money. */
+    /** Counts the part of the provider's refunded total that neither our records nor the provider's list of refunds explain. */
     private static void countUnlisted(LockedPayment payment, @Nullable PaymentHint seen) {
         if (seen != null && payment.books().hasUndecidedExcess(seen.refunded())) {
             Outflows.hint(payment, payment.origin(Outflow.Source.LOOKUP, Origin.Grade.HINT, true), seen);
         }
     }
 
-    /** The time until the next read; null if none is needed. {@code requestedAt}: of the open request; null if there is none. */
+    /** The time until the next read; null if none is needed. {@code requestedAt} is null if there is no open read request. */
     private static @Nullable Duration pause(
             LockedPayment payment,
             @Nullable Instant requestedAt,
@@ -203,7 +204,7 @@ public final class PaymentReads {
             ProviderContract contract,
             Instant now) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
-        // A payment that the provider does not know would be asked for in vain for ever.
+        // Retry only after a temporary failure. A payment that the provider does not know would be read for ever.
         boolean mayAnswerLater = read instanceof PaymentRead.NoAnswer none
                 && SendRules.consequence(none.notSent().reason()).effect().passes();
         if (requestedAt != null || mayAnswerLater) {
@@ -213,8 +214,8 @@ public final class PaymentReads {
                     Collections.max(List.of(limits.polling().getFirst(), Collections.min(List.of(waited, longest)))),
                     read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
         }
-        // Without keys, no webhook tells of a late send or of a dashboard refund beside a transfer. So the payment is
-        // read when the send can no longer arrive, and then ever more rarely.
+        // A provider without idempotency keys sends no webhook for a send that arrives late, or for a dashboard refund
+        // that duplicates a transfer. So read when the send can no longer arrive, and then at growing intervals.
         Instant since = contract.goesByDifference() ? lastUnpaidSendOrTransfer(payment) : null;
         return since == null || now.isAfter(since.plus(limits.pendingFor()))
                 ? null

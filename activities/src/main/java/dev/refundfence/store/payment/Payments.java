@@ -68,7 +68,7 @@ public final class Payments implements KnownPayments {
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
-    /** The payment's newest outflows that none of its refunds accounts for, at most {@code limit}; empty if this caller has no such payment. */
+    /** The payment's newest outflows that are not explained by one of the caller's refunds. Empty if the caller has no such payment. */
     public List<PaymentBooks.Entry> outsideMoney(Scope scope, String paymentId, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);

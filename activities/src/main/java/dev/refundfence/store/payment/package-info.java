@@ -1,4 +1,4 @@
-/** Registers payments and keeps their reserved and refunded amounts. */
+/** Keeps each payment's balance, outflows, disputes and cases, under the payment's row lock. */
 @NullMarked
 package dev.refundfence.store.payment;
 

@@ -17,19 +17,22 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rules about the provider's refund that {@code confirm_succeeded} names. */
+/** The rules for {@code confirm_succeeded}, by which operators record a refund as paid and name the provider's refund that paid it. */
 record BookingRules(Situation situation) {
 
-    /** One operator may only book the confirmed outflow that pays an approved refund already and is not pending, within the threshold. */
+    /**
+     * One operator suffices only if the named outflow is confirmed, not pending, and the only one that pays this refund, and if the amount
+     * is within the four-eyes threshold.
+     */
     boolean needsTwo(Details details, Staff staff) {
         OutflowsRecord row = booked(details);
         Money moved = details.moved(situation.ordered());
         return row == null
                 || !situation.row().getId().equals(row.getJobId())
                 || !Outflows.of(row).isConfirmed()
-                // Without a proof, only a file may have said which refund it pays.
+                // Without a proof, only a settlement file or an operator may have linked the outflow to this refund.
                 || (row.getProven() == null && Outflows.of(row).source().isRefutable())
-                // Two operators have decided about it, and the provider has overturned that.
+                // Operators have decided on this outflow or relied on it, and no decision of theirs stands now.
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.of(row).amount())
                 || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
@@ -41,7 +44,7 @@ record BookingRules(Situation situation) {
                 || !staff.mayDecideAlone(moved);
     }
 
-    /** For the list of choices: the outflow that pays the refund, or else one that may have. */
+    /** The details that an operator will probably give: the outflow that pays the refund, or else one that may have paid it. */
     Details likelyDetails() {
         Observation unclear = unclearDifference();
         if (unclear != null
@@ -66,7 +69,7 @@ record BookingRules(Situation situation) {
                 .orElse(Details.NONE);
     }
 
-    /** The newest look-up whose total may or may not include our send; null if there is none. */
+    /** The newest look-up that could not tell whether the payment's refunded total includes our send; null if there is none. */
     @Nullable
     Observation unclearDifference() {
         return situation.history().observations().stream()
@@ -107,7 +110,7 @@ record BookingRules(Situation situation) {
                     "the refund is booked as " + outflow.describe()
                             + " already, which is pending; wait for it, or use accept_difference");
         }
-        // Operators may overrule an amount that is only reported, but only by naming one.
+        // Operators may replace an unproven amount, but only by giving moved_minor explicitly.
         boolean binding = outflow.status().proven() != null || details.movedMinor() == null;
         return reported == null || !binding || reported.equals(details.moved(situation.ordered()))
                 ? null
@@ -123,7 +126,7 @@ record BookingRules(Situation situation) {
                 "the provider's refund of that id belongs to another refund or payment");
     }
 
-    /** Whether the provider has named it in answer to our own key. One of another amount may be made by hand, beside our send. */
+    /** Whether the named outflow is the result of our own send. A refund of another amount under our key may have been made by hand. */
     boolean answersOurSend(Details details) {
         return situation.own(Kind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())

@@ -13,27 +13,30 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What a refund's sends, including those that the database may have lost, allow operators to decide. A refusal is null if nothing stops it. */
+/**
+ * Refuses decisions that are unsafe while a send of the refund may still reach the provider, including a send whose record a failover may
+ * have lost. Methods that return a {@link Refused} return null if the decision is allowed.
+ */
 record OpenSends(RefundHistory history, ProviderContract contract) {
 
     private static final Refused UNADOPTED = new Refused(
             Obstacle.LOOK_UP_FIRST,
             "the database may have lost a send: once it is resumed with --new-database, use look_up_again first");
 
-    /** Before a decision that takes the refund as unpaid by the provider, and ends its look-ups. */
+    /** For a decision that ends the refund as not paid by the provider, after which it is no longer looked up. */
     @Nullable
     Refused beforeEnd() {
         Refused refused = inFlight();
         return refused == null ? unasked() : refused;
     }
 
-    /** Before the refund is booked as a provider's refund that did not answer our own send. */
+    /** For booking the refund as a provider's refund that is not the result of our own send, which might then pay a second time. */
     @Nullable
     Refused beforeOtherBooking() {
         return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayBeBehind() ? beforeEnd() : null;
     }
 
-    /** Before the refund's outflow is dismissed. Some providers execute it again when an unanswered send arrives. */
+    /** For dismissing the refund's outflow. Some providers execute a failed refund again when an unanswered send arrives late. */
     @Nullable
     Refused beforeDismissal() {
         return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty() ? null : inFlight();
@@ -49,7 +52,7 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
                 : refused;
     }
 
-    /** Whether a send is unanswered and no look-up since has got an answer either, or one may be lost and cannot be looked up. */
+    /** Whether the provider has answered neither a send nor any look-up since, or a send may be lost and cannot be looked up. */
     boolean isProviderSilent() {
         return contract.lookup().findsWithoutId()
                 ? facts().lastUnansweredSendAt()
@@ -77,7 +80,7 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
                 : null;
     }
 
-    // Only a refund in review can be looked up again.
+    // Demands a look-up after the last send. This applies only in review, because look_up_again is offered only there.
     private @Nullable Refused unasked() {
         return isInReview()
                         && contract.lookup().findsWithoutId()
@@ -90,12 +93,12 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
     }
 
     private boolean isKeyTooOld() {
-        // The age of a key whose refund has failed does not matter, because the next send replaces that key.
+        // After a failure the key's age does not matter, because the next send uses a new provider key.
         return (!history.hasFailedForNow() && facts().isKeyTooOld(contract, history.now()))
                 || facts().trust().mayLostKeyHaveExpired(contract, history.now());
     }
 
-    // RefundPolicy opens such a review only when no recorded send can be carried out any more.
+    // RefundPolicy sends a failed refund to review only when no recorded send can be executed any more.
     private boolean waitsAfterFailure() {
         return isInReview() && facts().doubt() == null && history.hasFailedForNow();
     }
@@ -104,7 +107,8 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
         return facts().doubt() == null && !facts().hasSendInDoubt(contract) && facts().hasDeclinedSend();
     }
 
-    // Our records lack a lost send, so only a read can show it. That takes the visibility delay on top of its flight.
+    // When a send can no longer arrive. A send that a failover lost shows only in a read, which adds the visibility
+    // delay.
     private Instant arrivesBy(Instant sent) {
         return sent.plus(facts().doubt() == null ? contract.timeLimits().maxInFlight() : contract.sendShowsWithin());
     }

@@ -20,23 +20,20 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Orphans: evidence that matches none of our refunds or payments and is not yet explained. */
+/** Lists and dismisses orphans: reports of a provider that match none of our refunds or payments. */
 public final class Orphans {
 
-    /** How many observations without a refund one statement examines. Explained orphans stay in the log for ever. */
+    /** How many observations without a refund one query examines. Dismissed orphans stay in the table, so the scan needs a bound. */
     public static final int WINDOW = 10_000;
 
     private static final Table<?> BY_REFUND = PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
     private static final ProviderObservations SAME = PROVIDER_OBSERVATIONS.as("same_refund");
 
-    // Another system's refund that moved no money in the end.
+    // A webhook says that a refund of another system has failed or was cancelled, so nobody needs to look at it.
     private static final Condition MOVED_NO_MONEY =
             SAME.KIND.eq("event").and(SAME.PROVIDER_KEY.isNull()).and(SAME.STATUS_WORD.in("failed", "canceled"));
 
-    /**
-     * Selects the open orphans in {@code provider_observations}. Once one observation of a provider's refund is
-     * explained, all are.
-     */
+    /** Selects the open orphans in {@code provider_observations}. Dismissing one closes all with the same provider refund id. */
     public static final Condition IS_OPEN = PROVIDER_OBSERVATIONS
             .JOB_ID
             .isNull()
@@ -87,7 +84,7 @@ public final class Orphans {
             Instant receivedAt,
             String payload) {}
 
-    /** {@code next}: where the list goes on; null at its end. A page that is not full has one if later observations were not examined yet. */
+    /** {@code next} is the cursor of the next page; null at the end. Even a short page has one if the scan stopped at {@link #WINDOW}. */
     public record Page(List<Orphan> items, @Nullable Long next) {}
 
     /** How many of the newest {@link #WINDOW} observations without a refund are open orphans. */
@@ -154,7 +151,7 @@ public final class Orphans {
         return noRow(DISMISSED_ORPHANS, DISMISSED_ORPHANS.OBSERVATION_ID.eq(observation.ID));
     }
 
-    /** NOT EXISTS, in a form for which MySQL looks each row up. For NOT EXISTS itself it may first read the whole table. */
+    /** Means NOT EXISTS, but makes MySQL use an index for each row. For a real NOT EXISTS it may first read the whole table. */
     static Condition noRow(Table<?> table, Condition... which) {
         return DSL.field(DSL.selectCount().from(table).where(which)).eq(DSL.inline(0));
     }

@@ -6,13 +6,13 @@ import dev.refundfence.rules.PaymentBooks;
 import java.util.List;
 
 /**
- * What has left a refund's payment, or may leave it, besides that refund. Whoever allows a payout must know of it, because it may be
- * for the same debt. Amounts are minor units of the payment's currency.
+ * The other money that has left a refund's payment or may leave it. Approvers are shown it, because it may be for the same debt. Amounts
+ * are minor units of the payment's currency.
  *
  * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard
- * @param refundsMinor the sum of the ordered amounts of the other refunds that are {@link #paidOrOpen}
- * @param newestRefundId the highest of their row ids, which changes with each new one; 0 if there is none
- * @param hasSameAmount whether one of them has the refund's own amount
+ * @param refundsMinor the sum of the requested amounts of the other refunds that are {@link #paidOrOpen}
+ * @param newestRefundId the highest row id of those refunds, which changes with each new one; 0 if there is none
+ * @param hasSameAmount whether one of those refunds has the same amount as this refund
  */
 public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefundId, boolean hasSameAmount) {
 

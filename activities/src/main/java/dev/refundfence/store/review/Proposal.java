@@ -53,8 +53,8 @@ public record Proposal(
      * What a resolution names. Each part is null unless the resolution takes it.
      *
      * @param providerRefundId the provider's refund that is booked
-     * @param movedMinor how much moved, from 1 to {@link Money#MAX_MINOR} minor units; null if as ordered
-     * @param movedCurrency ISO 4217 code; null if as ordered
+     * @param movedMinor how much moved, from 1 to {@link Money#MAX_MINOR} minor units; null if as requested
+     * @param movedCurrency ISO 4217 code; null if as requested
      * @param outflow the id of an outflow of the payment
      * @param caseId the id of a case of the payment
      * @param disputeId the provider's id of an open dispute of the payment
@@ -69,7 +69,7 @@ public record Proposal(
 
         public static final Details NONE = new Details(null, null, null, null, null, null);
 
-        /** For {@code confirm_succeeded} in the ordered currency. */
+        /** For {@code confirm_succeeded} in the refund's own currency. */
         public static Details booking(String providerRefundId, @Nullable Long movedMinor) {
             return new Details(providerRefundId, movedMinor, null, null, null, null);
         }

@@ -19,7 +19,7 @@ import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A stored proposal: a row of {@code review_resolutions}. Written under its payment's lock. */
+/** A stored proposal: a row of {@code review_resolutions}. It changes only under its payment's lock. */
 record ProposedResolution(ReviewResolutionsRecord row) {
 
     static ProposedResolution add(Situation situation, Proposal proposal, String requestHash, MoneyEffect effect) {
@@ -84,7 +84,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.update();
     }
 
-    /** Null if this approver may approve what {@code author} has proposed. {@code author}: null if a caller asked for the refund. */
+    /** Why this approver may not approve the proposal; null if they may. {@code author} is null if a caller requested the refund. */
     ResolutionAnswer.@Nullable Refused refusalOfApprover(@Nullable String author, String approver, Staff staff) {
         if (approver.equalsIgnoreCase(author)) {
             return new ResolutionAnswer.Refused(

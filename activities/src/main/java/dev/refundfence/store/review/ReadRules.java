@@ -17,7 +17,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Says before which resolutions the provider is asked about the payment, and what its answer has against them. */
+/** Says which resolutions need a read of the payment at its provider first, and refuses those that the read's result makes unsafe. */
 record ReadRules(Situation situation, ProviderContract contract) {
 
     // A transfer that is recorded under a wrong provider_payment_id would not stop a refund of the correctly
@@ -28,7 +28,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
                     + " here, and have the shop correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the shop must"
                     + " register the right payment anew");
 
-    /** What the provider must be asked before this resolution; null if nothing. A send is preceded by its own read. */
+    /** The read that this resolution needs first; null if none. A resolution that sends needs none, because the send has its own read. */
     @Nullable
     PaymentQuery query(Resolution resolution, boolean isApproval) {
         long amountMinor = situation.job() == null ? 0 : situation.ordered().minor();
@@ -39,8 +39,8 @@ record ReadRules(Situation situation, ProviderContract contract) {
 
     private boolean needsRead(Resolution resolution, boolean isApproval) {
         if (resolution == Resolution.RECORD_TRANSFER) {
-            // The proposal does not wait for a read, because a send could begin meanwhile.
-            // A proven outflow has shown that the provider knows the payment under this id.
+            // Only the approval reads: a proposed transfer must count at once, or a send could begin during the read.
+            // The read checks the payment's id, which is not needed once the provider has confirmed a refund of it.
             return isApproval
                     && situation.books().outflows().stream()
                             .noneMatch(outflow -> outflow.kind() == Kind.REFUND
@@ -53,7 +53,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
         return situation.job() != null && situation.refund().hasTurn();
     }
 
-    // Nothing tells us when a send without a key is carried out after the review has opened.
+    // Whether the refunded total has grown since our last call saw it. A provider without keys reports no late send.
     private boolean hasMovedSinceTheReview(RefundedTotal total) {
         return situation
                 .sql()
@@ -62,7 +62,8 @@ record ReadRules(Situation situation, ProviderContract contract) {
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .limit(1)
                 .fetchOptional()
-                // At NewebPay a pending refund need not be in the total yet.
+                // At NewebPay a pending refund may be missing from the total, so any other change of the reply counts
+                // too.
                 .filter(seen -> total.minor() > seen.getRefundedMinor()
                         || (total.pending() && !total.evidence().equals(seen.getPaymentRead())))
                 .isPresent();
@@ -74,10 +75,10 @@ record ReadRules(Situation situation, ProviderContract contract) {
                 && !situation.history().isAccountGone();
     }
 
-    /** The answer to {@link #query}, and a database time before it was asked. What it lists is in our records already. */
+    /** The provider's answer to {@link #query}, and the database's time before the call. The refunds that it lists are stored already. */
     record Read(PaymentRead answer, Instant askedAt) {}
 
-    /** What the provider has against the resolution. {@code read} is null if there is no {@link #query}. */
+    /** Why the read's result, or money under way, forbids the resolution; else null. {@code read} is null if none was needed. */
     @Nullable
     Refused refusal(Resolution resolution, @Nullable Read read) {
         Refused refused = read == null ? null : refusal(resolution, read.answer());
@@ -85,7 +86,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
             return refused;
         }
         Instant askedAt = read == null ? situation.history().now() : read.askedAt();
-        // The payment is locked, so no look-up can place a refund on it between its books and this statement.
+        // We hold the payment's lock, so no look-up can attach such a refund between reading the books and this query.
         if (UnplacedRefunds.ofAnyAmount(situation.sql(), situation.row()).areAwaited(contract, askedAt)) {
             return new Refused(
                     Obstacle.MAY_BE_PAID,
@@ -114,7 +115,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
     }
 
     private @Nullable Refused refusal(Resolution resolution, PaymentRead read) {
-        // These two move no money, and must stay possible when the provider is gone.
+        // These two resolutions move no money, so they stay possible even if the provider does not answer.
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED || resolution == Resolution.ALREADY_PAID) {
             return read instanceof PaymentRead.Shown shown && shown.total() != null
                     ? refusal(resolution, shown.total())
@@ -123,7 +124,8 @@ record ReadRules(Situation situation, ProviderContract contract) {
         if (read instanceof PaymentRead.Shown shown && shown.captured().minor() == 0) {
             return WRONG_ID;
         }
-        // The transfer counts already. Its case stays open until the id is known to be right.
+        // The transfer has counted since its proposal. Refusing the approval keeps its case open until the id is
+        // verified.
         if (resolution == Resolution.RECORD_TRANSFER) {
             return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)
                     ? new Refused(

@@ -6,17 +6,17 @@ import dev.refundfence.core.Worded;
 public enum Resolution implements Worded {
     /** Look the refund up again. */
     LOOK_UP_AGAIN,
-    /** Send a refund that needs an approval. No operator chooses this: the refund's request is the proposal. */
+    /** Send a refund that needs an approval. No operator chooses this: the refund request itself is the proposal. */
     SEND,
     /** Send the refund again: under the same provider key, or under a new one if the old key would only get the old refusal. */
     SEND_AGAIN,
-    /** Other money from the payment has paid this debt. The refund ends, and nothing more is paid. */
+    /** Another outflow of the payment has already paid the customer this money. The refund ends, and nothing more is paid. */
     ALREADY_PAID,
-    /** The refund's present suspects were for other debts. A refund that waited for this answer is sent. */
+    /** The outflows that seemed to duplicate this refund were for other debts. If only they stopped the refund, it is sent. */
     BOTH_OWED,
-    /** The provider has paid it: book what really moved. */
+    /** The provider has paid the refund: record it as succeeded, with the amount that really moved. */
     CONFIRM_SUCCEEDED,
-    /** No money moved and none will: the caller hears that it is unpaid, and its amount is free again. */
+    /** No money moved and none will: the caller is told that the refund is unpaid, and its amount is refundable again. */
     CONFIRM_NOTHING_MOVED,
     /** The customer gets the money by a transfer, which counts from this proposal on. The refund is never sent. */
     PAID_ANOTHER_WAY,
@@ -24,12 +24,12 @@ public enum Resolution implements Worded {
     CONFIRM_OUTFLOW,
     /** This outflow never happened, came back, or is counted twice. */
     DISMISS_OUTFLOW,
-    /** The difference of this case is true, and needs nothing more. */
+    /** The discrepancy that a case shows is real and needs no action, so the case leaves the list. */
     ACCEPT_DIFFERENCE,
     /** This dispute has ended, although the provider's last event never came. With an amount it was lost, and otherwise won. */
     CLOSE_DISPUTE,
 
-    /** A transfer to the customer was made, whatever the rules would have said. It counts from this proposal on. */
+    /** Record a transfer that was already made, without the checks of {@link #PAID_ANOTHER_WAY}. It counts from this proposal on. */
     RECORD_TRANSFER;
 
     /** The {@link #word} of {@link #SEND}. */
@@ -47,7 +47,7 @@ public enum Resolution implements Worded {
         };
     }
 
-    /** Whether one request may decide it for many refunds. Each of the others rests on facts of its own. */
+    /** Whether one request may apply it to many refunds. The other resolutions depend on the facts of a single refund. */
     public boolean isAllowedInBulk() {
         return this == LOOK_UP_AGAIN || this == SEND_AGAIN || this == CONFIRM_NOTHING_MOVED;
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** The result of proposing, approving or rejecting a resolution. {@code id} is the resolution's. */
 public sealed interface ResolutionAnswer extends DecisionStep {
 
-    /** Applied, now or before. */
+    /** The resolution is applied. {@code before}: by an earlier request, which this one repeats. */
     record Applied(long id, boolean before) implements ResolutionAnswer {}
 
     /** Valid, and waiting for a second operator. */
@@ -30,21 +30,21 @@ public sealed interface ResolutionAnswer extends DecisionStep {
         ROLE_MISSING,
         /** Operators cannot approve their own proposals, or the refunds that they asked for. */
         OWN_RESOLUTION,
-        /** The author is no longer a reviewer, so that what a stolen account left behind is void. */
+        /** The proposal's author is no longer a reviewer. This voids the proposals of a stolen account once that is disabled. */
         AUTHOR_REMOVED,
         /** The facts have changed since the operator saw them, or evidence has not been evaluated yet. */
         REVIEW_CHANGED,
         /** The resolution does not apply to the refund, outflow or case as it is. */
         NOT_APPLICABLE,
         NOT_IN_BULK,
-        /** The resolution assumes that the refund is unpaid, but an outflow counts for it. */
+        /** The resolution assumes that the refund is unpaid, but an outflow says that the provider has paid it. */
         OUTFLOW_COUNTS,
         /** Other money may have paid the same debt. */
         MAY_BE_PAID,
         PAYMENT_DISPUTED,
-        /** A transfer needs the provider's account of the payment, and it gave none that can be used. */
+        /** The payment must be read at its provider before a transfer, and the read failed or contradicts the registration. */
         PAYMENT_UNREAD,
-        /** A failover may have lost reports about the payment, and no read would show them. */
+        /** A failover may have lost webhooks about the payment, and the provider cannot be asked instead. */
         WEBHOOK_GAP,
         /** The refund's caller has cancelled it. */
         CANCEL_REQUESTED,

@@ -37,13 +37,13 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a resolution that its rules have allowed under the same locks.
+ * Applies a resolution that {@link ResolutionRules} has allowed in the same transaction.
  *
  * @param locked the refund that the resolution is about; null for a decision about the payment
  */
 record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
 
-    /** A transfer may be made as soon as it is proposed, so it counts from then on. */
+    /** Counts a proposed transfer against the balance before its approval, because the operator may pay as soon as it is proposed. */
     void countTransfer() {
         Resolution resolution = proposed.resolution();
         if (resolution.recordsTransfer()) {
@@ -83,12 +83,12 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             PaymentReads.endRequest(payment());
         }
         if (situation.isShort(situation.storedCase(caseId))) {
-            // Any of them may stand in for the missing money.
+            // Operators accept the shortfall because other outflows cover it, so poll those in case one comes back.
             Cases.watchOutflows(payment(), any -> true);
         }
     }
 
-    /** A loss is booked under the dispute's own id, so that the provider's late report of it does not count a second time. */
+    /** A loss is stored under the provider's dispute id, so that the provider's late report of it does not count a second time. */
     private void closeDispute(String disputeId, @Nullable Long lostMinor) {
         LockedPayment payment = payment();
         if (lostMinor != null) {
@@ -106,7 +106,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void overrule(LockedOutflow outflow, Outflow.State state) {
         outflow.set(outflow.outflow().status().overruledAs(state));
         EvidenceRule.save(sql(), locked, outflow, proposed.resolution().word());
-        // No webhook would tell of a refund in the dashboard, which may still be pending or may not show yet.
+        // A provider without keys has no webhook for a dashboard refund that duplicates the transfer, so read the
+        // payment.
         if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
                 && state == Outflow.State.CONFIRMED
                 && rules.contract().goesByDifference()) {
@@ -124,7 +125,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 if (pending != null) {
                     overrule(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
                 }
-                // A caller that heard "failed" might ask for the money again.
+                // The caller asked to cancel, so it is told "cancelled". After "failed" it might request the money
+                // again.
                 if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
                     cause = Cause.CANCELLED;
                 } else {
@@ -150,7 +152,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                         return;
                     }
                 }
-                // A send overrules no cause that the operators were not shown. The review may be from an earlier loss.
+                // send_again lifts the suspicion of a lost send only if that was the review's reason and the provider
+                // was asked often enough since. The review may date from an earlier failover than the latest.
                 if (cause == Cause.SEND_AGAIN
                         && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
                         && RefundPolicy.hasAskedEnough(refund.facts(), rules.contract())) {
@@ -171,13 +174,13 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         Money moved = proposed.details().moved(Jobs.amount(row));
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), origin(), Outflow.Kind.REFUND, id);
         outflow.bookAs(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
-        // A proof may have been waiting for the payment's lock. Its amount stays, and the recount lists the difference.
+        // A proof may have arrived meanwhile. Its amount then stays, and any difference becomes a case.
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
         }
         OutflowStatus booked = outflow.outflow().status().booked(outflow.now());
-        // Example: Adyen's webhook of the success is lost. The refund would else stay pending for ever, and be a case
-        // and a suspect.
+        // Where no look-up is possible (Adyen), the operators' word ends "pending". Otherwise a refund whose success
+        // webhook was lost would stay pending for ever.
         outflow.hint(rules.contract().lookup().ways().isEmpty() ? booked.noLongerPending() : booked);
         outflow.save();
         row.setProviderRefundId(id);
@@ -189,7 +192,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void endUnpaid(LockedRefund refund, Cause code) {
         RefundJobsRecord row = refund.row;
         row.setFailureCode(code.word());
-        // It was booked under an id that has turned out to be another refund's.
+        // The refund had succeeded, but with a provider refund id that has turned out to be another refund's.
         if (refund.state() == RefundState.SUCCEEDED && code == Cause.CONFIRM_NOTHING_MOVED) {
             Outflows.unbook(sql(), row);
             row.setProviderRefundId(null);
@@ -199,8 +202,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     /**
-     * The id of the refund that this outflow pays, if {@code already_paid} declares the two refunds to be one debt; else null. It does
-     * not where a debt may have been paid twice, because operators may then be setting the surplus off against a second debt.
+     * For {@code already_paid}: the id of the other refund that this outflow pays, which is then recorded as the same debt; else null. It
+     * is also null if that refund may have been paid twice, because operators may be setting the surplus off against a different debt.
      */
     private @Nullable Long sameDebt(Outflow outflow) {
         PaymentBooks books = rules.situation().books();
@@ -232,7 +235,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         payment().recount();
     }
 
-    /** The transfer that counts for the refund already, or else this proposal's own. */
+    /** The transfer that already counts for the refund, or else a new one for this proposal. */
     private LockedOutflow transfer() {
         Situation situation = rules.situation();
         RefundHistory job = situation.job();

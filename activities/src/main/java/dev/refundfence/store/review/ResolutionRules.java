@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says which resolutions apply to a refund or a payment, what stops them, and which need two operators. Choices and decisions both come from here. */
+/**
+ * Says which resolutions apply to a refund or a payment, what stops them, and which need two operators. Both the list of choices and the
+ * check of a decision use these rules.
+ */
 record ResolutionRules(Situation situation, ProviderContract contract, Staff staff) {
 
     private static final Refused AWAITS_READ = new Refused(
@@ -37,8 +40,8 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
 
     /**
-     * The reviews and refusals after which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was never
-     * collected would be a gift. No transfer is accepted then, and ending the refund takes two operators.
+     * The review reasons with which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was
+     * never collected would be a gift. No transfer is accepted then, and ending the refund takes two operators.
      */
     private static final Set<String> DOUBTFUL_DEBTS = Set.of(
             ReviewReason.REFUSAL_UNCLEAR.word(), ReviewReason.NOT_CAPTURED.word(), ReviewReason.CAPTURED_LESS.word());
@@ -181,7 +184,10 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return new OpenSends(RefundHistory.read(situation.sql(), paid), contract).beforeDismissal();
     }
 
-    /** Only money in our records can stand in for a refund that is not paid, because only its return would open the case again. */
+    /**
+     * A refund that paid too little can be accepted only if other confirmed outflows cover the rest. Money outside our records does not
+     * suffice, because its return would not reopen the case.
+     */
     private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
         if (named == null || !situation.isShort(named)) {
             return null;
@@ -267,7 +273,8 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         if (!isInReview()) {
             return null;
         }
-        // A lost reply, a failover or an outage may have given the review another reason than its refusal.
+        // Check the provider's last refusal too: after a lost reply, a failover or an outage the review has another
+        // reason.
         return Stream.concat(
                         Stream.ofNullable(situation.row().getReviewReason()),
                         Stream.ofNullable(situation.history().lastRefusal()).map(ReviewReason::word))
@@ -281,14 +288,14 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 .orElse(null);
     }
 
-    /** A caller that hears "unpaid" after "paid another way" asks again, although it may have done so already. */
+    /** Refuses to turn "paid another way" into "unpaid" while a later refund may cover the debt: the caller would request it again. */
     private @Nullable Refused secondFailure() {
         return situation.refund().paidAnotherWay()
                 ? suspects(List.of(), situation.suspects().laterRefunds())
                 : null;
     }
 
-    /** Money that may have come back pays no debt. While no suspect is named, one without a doubt is enough. */
+    /** Refuses {@code already_paid} if the named outflow may have come back, or, if none is named yet, if all candidates may have. */
     private @Nullable Refused inDoubt(@Nullable Outflow named) {
         List<Outflow> suspects = named == null ? situation.suspects().mayHavePaid() : List.of(named);
         return suspects.stream().allMatch(Outflow::mayHaveComeBack)
@@ -318,7 +325,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 .orElse(null);
     }
 
-    /** One operator may only follow what is known, and only within the threshold. */
+    /** Whether a second operator must approve. One suffices only to confirm what the evidence shows, within the four-eyes threshold. */
     boolean needsTwo(Resolution resolution, Details details) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> false;
@@ -347,7 +354,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return onlyPeopleCanTell && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
-    // Without an id there is no outflow that could count.
+    // Whether the provider has reported a pending or different refund without an id, for which no outflow can exist.
     private boolean isPayingWithoutId() {
         return situation.history().observations().stream()
                 .filter(observation -> observation.providerRefundId() == null)
@@ -373,13 +380,14 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         };
     }
 
-    /** Whether the refund's send was stopped by its suspects. */
+    /** Whether the refund is in review because other money may have paid its debt, so that {@code both_owed} sends it. */
     boolean resumesSend() {
         return ReviewReason.REFUNDED_OUTSIDE.word().equals(situation.row().getReviewReason());
     }
 
     private static boolean changes(Resolution resolution, Outflow outflow) {
-        // A read has named that money, so confirming it would count it twice.
+        // A read has replaced this unexplained amount by a named refund or dispute, so confirming it would count it
+        // twice.
         if (outflow.kind() == Kind.UNEXPLAINED
                 && !outflow.counts()
                 && !outflow.status().overruled()) {

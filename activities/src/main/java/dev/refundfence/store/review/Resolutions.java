@@ -41,16 +41,16 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes operators' decisions about refunds and payments, among them the approval of a refund's send, for the desk, the API and the command line alike. The role, what the
- * operator saw and {@link ResolutionRules} are checked here, under the payment's lock: at the proposal, and again at the approval,
- * which may be days later. Every method is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ * Takes operators' decisions about refunds and payments, including approvals of sends, for the desk, the API and the command line. It
+ * checks the operator's role, the version that the operator saw, and {@link ResolutionRules}, under the payment's lock: at the proposal,
+ * and again at the approval, which may be days later. Every method is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
 public final class Resolutions {
 
     /** The {@code status} of a proposal that waits for its approval. */
     public static final String WAITING = "waiting";
 
-    /** The {@code status} of a waiting proposal of {@link Resolution#SEND}, which does not lapse. */
+    /** The {@code status} of a waiting proposal of {@link Resolution#SEND}, which stays valid when the payment's facts change. */
     public static final String REQUESTED = "requested";
 
     static final String APPLIED = "applied";
@@ -71,8 +71,7 @@ public final class Resolutions {
     private final DailyLimits limits;
 
     /**
-     * {@code contracts}: the contract of a provider by its name; null for one that is not configured here.
-     *
+     * @param contracts the contract of a provider by its name; null for a provider that is not configured here
      * @param payments reads a payment at its provider and stores what that shows; called outside any transaction
      */
     public Resolutions(
@@ -91,11 +90,11 @@ public final class Resolutions {
     /** How many refunds one request decides. */
     public enum Manner {
         SINGLY,
-        /** Whatever moves money then needs two operators, because many small refunds add up to a large sum. */
+        /** Every resolution but {@code look_up_again} then needs two operators, because many small refunds add up to a large sum. */
         IN_BULK
     }
 
-    /** What there is to decide on. Takes no lock. Null if there is no such refund or payment. */
+    /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
     public @Nullable Standing standing(Subject subject) {
         return transactions
                 .read(sql -> Optional.ofNullable(peek(sql, subject)).map(situation -> {
@@ -106,7 +105,7 @@ public final class Resolutions {
                 .orElse(null);
     }
 
-    /** Applies the proposal if one operator may decide it, and otherwise stores it in place of any that waits. Refusals are not stored. */
+    /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
     public ResolutionAnswer propose(Proposal proposal, Manner manner) {
         if (!staff.has(proposal.proposedBy(), Staff.Role.REVIEWER)) {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
@@ -129,7 +128,8 @@ public final class Resolutions {
                     : CHANGED;
             return refused == null ? TransactionResult.commit(store(locked, proposal, hash, manner)) : refuse(refused);
         });
-        // The operator may pay as soon as this returns.
+        // The operator may make the transfer as soon as this returns, so a failover that loses it must be noticeable
+        // first.
         if (proposal.resolution().recordsTransfer() && !(answer instanceof Refused)) {
             transactions.witnesses().publishTransfers();
         }
@@ -178,8 +178,9 @@ public final class Resolutions {
                 return refuse(notThisApprover);
             }
             if (!stored.isOpen()) {
-                // A repetition commits too: the first COMMIT may have gone unconfirmed, and so have no witness.
-                // The stored effect of a send lacks the other money, which may have changed since.
+                // A repeated approval commits too, to raise the heartbeat by which lost commits are noticed: the first
+                // COMMIT may have gone unconfirmed. startsWith, because a send's stored effect omits the payment's
+                // other money.
                 return effect.startsWith(row.getEffect()) ? TransactionResult.commit(repeated(row)) : refuse(CHANGED);
             }
 
@@ -204,7 +205,7 @@ public final class Resolutions {
         });
     }
 
-    /** Applies an operator's proposal, unless the rules now stop it. Returns what does, or null. */
+    /** Applies an approved proposal and returns null, or returns what stops it now. */
     private @Nullable DecisionStep apply(Locked locked, ProposedResolution stored, String approver, Manner manner) {
         Situation situation = locked.situation();
         DecisionStep refused = refusal(situation, stored.resolution(), stored.details(), manner, locked.read(), true);
@@ -247,7 +248,8 @@ public final class Resolutions {
     private static TransactionResult<DecisionStep> lapse(Locked locked, ProposedResolution stored) {
         stored.close(OUTDATED);
         if (stored.resolution() == Resolution.SEND) {
-            // If the refund is still open, somebody has changed it in the database. It is proposed as it is now.
+            // If the refund is still open, its row was changed directly in the database. This proposes the changed
+            // refund.
             Holds.update(Objects.requireNonNull(locked.refund()));
         }
         return TransactionResult.commit(CHANGED);
@@ -266,7 +268,7 @@ public final class Resolutions {
                 return TransactionResult.commit(aboutGap.apply(sql, found));
             }
             Locked locked = Objects.requireNonNull(lock(sql, found.subject(sql), read));
-            // Its status may have changed while we waited for the lock.
+            // Read the proposal again, because its status may have changed while we waited for the lock.
             return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(sql, id)));
         });
     }
@@ -279,7 +281,7 @@ public final class Resolutions {
         };
     }
 
-    /** What stops the decision for now; null if nothing does. */
+    /** A refusal, or the read that the decision needs first; null if it may be applied. */
     private @Nullable DecisionStep refusal(
             Situation situation,
             Resolution resolution,
@@ -306,7 +308,8 @@ public final class Resolutions {
             return refused;
         }
         PaymentQuery query = reads.query(resolution, isApproval);
-        // Hundreds of reads at once would get the account locked out.
+        // A bulk decision reads no payments: hundreds of reads at once could get our account locked out by the
+        // provider.
         if (query != null && manner == Manner.IN_BULK) {
             return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
         }
@@ -321,7 +324,7 @@ public final class Resolutions {
         return contract == null ? null : new ResolutionRules(situation, contract, staff);
     }
 
-    /** One transaction. {@code read} is null until the provider has been asked. */
+    /** The transaction of a decision. It runs again with {@code read} if it has answered {@link ReadFirst}. */
     private interface Decision {
         TransactionResult<DecisionStep> make(DSLContext sql, ReadRules.@Nullable Read read);
     }
@@ -347,7 +350,7 @@ public final class Resolutions {
         return TransactionResult.rollBack(refused);
     }
 
-    /** {@code refund}: the subject; null for a decision about the payment. */
+    /** {@code refund} is null for a decision about the payment, and {@code read} until the payment has been read at its provider. */
     private record Locked(@Nullable LockedRefund refund, Situation situation, ReadRules.@Nullable Read read) {}
 
     private static @Nullable Locked lock(DSLContext sql, Subject subject, ReadRules.@Nullable Read read) {

@@ -37,9 +37,7 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The desk and the operator API's queries. Results may be outdated at once, so a resolution is bound to the version that was seen. Thread-safe.
- */
+/** Lists open reviews, proposals and orphans for the desk and the operator API. Takes no locks, so results may be outdated. Thread-safe. */
 public final class Reviews {
 
     /** Payloads are shown truncated to this many characters. */
@@ -56,7 +54,7 @@ public final class Reviews {
     /** The reason of a refund that waits for the approval of its send. */
     public static final String HELD_APPROVAL = Waits.cause(Hold.APPROVAL);
 
-    /** The id of a held refund's proposal. */
+    /** The id of the proposal to send a refund that is held for approval. */
     private static final Field<Long> SEND_PROPOSAL = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
             .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
             .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED)));
@@ -72,7 +70,7 @@ public final class Reviews {
      *
      * @param id the refund's row; zero, like {@code attempt}, if it is about a payment
      * @param operationKey null, like {@code state}, if it is about a payment
-     * @param amountMinor what was ordered, or what the case is about, in minor units
+     * @param amountMinor the refund's amount, or what the case is about, in minor units
      * @param reason the word of a {@link ReviewReason} or of a {@link CaseReason}, {@link #PROPOSED}, or what else the refund waits for,
      *     such as {@code held_approval}
      * @param ageSeconds the time since {@code since}, by the database's clock
@@ -96,7 +94,7 @@ public final class Reviews {
         /** The reason of an entry that is listed only for its waiting proposal. */
         public static final String PROPOSED = "proposed";
 
-        /** What the desk lists it under: {@link #PROPOSED} while a decision waits for a second operator, or else the reason. */
+        /** The desk's heading for this entry: {@link #PROPOSED} while a decision waits for a second operator, or else the reason. */
         public String cause() {
             return awaitingApproval == null || reason.equals(HELD_APPROVAL) ? reason : PROPOSED;
         }
@@ -109,12 +107,12 @@ public final class Reviews {
     }
 
     /**
-     * Refunds in review, open cases, and the proposals that belong to neither, with the columns of {@link OpenReview}. Of each reason it
-     * has the {@link WaitingRefunds#MOST} oldest, and besides them the refunds with the newest proposals, which approvers must find.
+     * A table of the refunds in review, the open cases and the other waiting proposals, with the columns of {@link OpenReview}. It has the
+     * {@link WaitingRefunds#MOST} oldest of each reason, plus the refunds with the newest proposals, so that approvers always find those.
      *
-     * @param besides the {@code waits_for} of further refunds to list, such as {@code returned}
-     * @param provider whose cases are listed; null for all
-     * @param after the end of the previous page, from which the oldest are counted; null for the start
+     * @param besides the {@code waits_for} values of further refunds to list, such as {@code returned}
+     * @param provider lists only this provider's cases; null for all
+     * @param after the end of the previous page; null for the first page
      */
     public static Table<?> oldest(
             DSLContext sql, Set<String> besides, @Nullable String provider, @Nullable PageCursor after) {
@@ -214,7 +212,11 @@ public final class Reviews {
                 .asTable("reviews");
     }
 
-    /** A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment. {@code effect} is text such as {@code send 15.00 EUR}, and the next three components are its parts; they are null for the request of a refund. */
+    /**
+     * A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment.
+     * {@code effect} is text such as {@code send 15.00 EUR}. The three components after it hold the same as values, and are null for
+     * {@link Resolution#SEND}.
+     */
     public record ProposalSummary(
             long id,
             String scope,
@@ -260,7 +262,7 @@ public final class Reviews {
         });
     }
 
-    /** The first of the open orphans that {@link Orphans#countRecent} counts. */
+    /** The oldest {@code limit} of the open orphans that {@link Orphans#countRecent} counts. */
     public List<Orphan> recentOrphans(int limit) {
         return transactions.read(
                 sql -> Orphans.page(sql, Orphans.beforeRecent(sql), limit).items());
@@ -297,7 +299,7 @@ public final class Reviews {
                 proposal.as("awaiting_approval")));
     }
 
-    /** The waiting proposal about the listed refund, or about the listed payment. */
+    /** A subquery for the id of the waiting proposal about the selected refund or payment. */
     private static Field<Long> waiting() {
         return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
                 .from(REVIEW_RESOLUTIONS)

@@ -13,7 +13,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import org.jspecify.annotations.Nullable;
 
-/** What is particular to {@link Resolution#SEND}: its effect names the payment's other money, and its rejection cancels the refund. */
+/** Approves and rejects the send of a refund that is held for approval ({@link Resolution#SEND}). */
 final class SendProposal {
 
     private SendProposal() {}
@@ -43,7 +43,7 @@ final class SendProposal {
         proposed.row().setNewestShown(shown.newestRefundId());
         proposed.markApplied(approver, refund.now());
         Holds.update(refund);
-        // A caller's own request was counted when it was accepted.
+        // A caller's request was counted against the daily limit when it was accepted; an operator's is counted now.
         if (row.getRequestedBy() == null) {
             return null;
         }

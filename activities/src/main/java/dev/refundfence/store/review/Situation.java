@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The facts that a decision rests on. They are consistent if the payment was locked before they were read.
  *
- * @param job null for a decision about the payment
+ * @param job the refund; null for a decision about the payment
  * @param newest the newest resolution that an operator chose for the same refund or payment; null if there is none
  */
 record Situation(
@@ -58,7 +58,7 @@ record Situation(
         return read(payment.sql, payment.row, payment.allBooks(), job);
     }
 
-    /** Without a lock, for display. */
+    /** Reads the facts without a lock, for display. */
     static Situation peek(DSLContext sql, PaymentsRecord payment, @Nullable RefundHistory job) {
         return read(sql, payment, Balances.books(sql, payment), job);
     }
@@ -73,13 +73,13 @@ record Situation(
         return new Situation(sql, payment, books, Cases.of(sql, payment), job, newest);
     }
 
-    /** The same, after this transaction has changed something. */
+    /** Reads the facts again, after this transaction has changed something. */
     Situation readAgain() {
         lockedPayment().write();
         return of(lockedPayment(), job);
     }
 
-    /** Only in a transaction that decides. */
+    /** The locked payment. Do not call it after {@link #peek}, which must take no lock. */
     LockedPayment lockedPayment() {
         return LockedPayment.lockExisting(sql, payment.getScope(), payment.getPaymentId());
     }
@@ -104,7 +104,7 @@ record Situation(
                                 : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().getId()));
     }
 
-    /** This and the next five are only for a decision about a refund. */
+    /** The refund's row. Like every method that needs the refund, it throws for a decision about the payment. */
     RefundJobsRecord row() {
         return Objects.requireNonNull(job).row();
     }
@@ -117,12 +117,12 @@ record Situation(
         return Jobs.amount(row());
     }
 
-    /** Whether two operators have confirmed a transfer for the refund. That is a fact, whatever has happened since. */
+    /** Whether two operators have confirmed a transfer for the refund. */
     boolean isTransferConfirmed() {
         return own(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
     }
 
-    /** The outflows of this kind that count for the refund. */
+    /** The outflows of this kind that pay the refund and are not reversed. */
     List<Outflow> own(Outflow.Kind kind) {
         return books.paying(refund()).stream()
                 .filter(outflow -> outflow.kind() == kind)
@@ -146,7 +146,7 @@ record Situation(
                 .orElse(null);
     }
 
-    /** Whether the case is about a refund whose customer has too little, unless other money stands in. */
+    /** Whether the case's refund has paid the customer less than the caller was told, ignoring the payment's other outflows. */
     boolean isShort(@Nullable CasesRecord named) {
         return named != null
                 && named.getJobId() != null
@@ -230,7 +230,7 @@ record Situation(
                 .toList();
     }
 
-    /** It has times and counts too, so a proposal lapses even if the money has come back and left again. */
+    /** A digest of the facts that an operator sees. It has times and counts, so it changes even if money came back and left again. */
     String version() {
         List<@Nullable Object> facts = new ArrayList<>();
         Collections.addAll(
@@ -262,7 +262,7 @@ record Situation(
         return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
     }
 
-    /** An event that agrees with our records changes no outflow, but it may be newer than what an operator saw at the provider. */
+    /** Part of the version: a webhook that changes no outflow may still be newer than what the operator saw at the provider. */
     private int eventsAboutOutflows() {
         return sql.selectCount()
                 .from(OUTFLOWS)
@@ -275,7 +275,7 @@ record Situation(
                 .fetchSingle(Record1::value1);
     }
 
-    /** The same holds for a file's line about a dispute, whose money can come back and leave again. */
+    /** Part of the version too: a further settlement line may mean that a dispute's money came back or left again. */
     private int linesAboutDisputes() {
         return sql.fetchCount(
                 OUTFLOWS.join(SETTLEMENT_LINES).on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE)),
@@ -284,7 +284,7 @@ record Situation(
     }
 
     /**
-     * Whether the proposal waits and still fits the facts. An operator's proposal lapses when they change. A refund's own proposal lasts
+     * Whether the proposal can still be approved. An operator's proposal lapses when the {@link #version} changes. A proposal to send lasts
      * while the refund is open and unchanged, because nobody would propose it again; its {@link #effect} shows what else has changed.
      */
     boolean isCurrent(ReviewResolutionsRecord proposal) {
@@ -301,7 +301,7 @@ record Situation(
         return job == null ? OtherMoney.NONE : OtherMoney.of(books, refund(), payment.getOutsideMinor());
     }
 
-    /** What the approval of this waiting proposal must repeat. */
+    /** The effect text that an approval of this waiting proposal must quote. */
     String effect(ReviewResolutionsRecord proposal) {
         return proposal.getStatus().equals(Resolutions.REQUESTED)
                 ? SendProposal.effect(row(), otherMoney())

@@ -8,9 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Who may decide what. An operator is a person, who may have several accounts. Thread-safe.
+ * Operators' roles, and the amounts up to which one operator may decide alone. Thread-safe.
  *
- * @param roles the present roles of an operator, by the name in lower case; may throw the store's exceptions
+ * @param roles the current roles of an operator, by lower-case name; may throw the store's exceptions
  * @param aloneUpTo the largest amount in minor units that one operator may decide alone, by currency; zero if unlisted
  */
 public record Staff(Function<String, Set<Role>> roles, Map<String, Long> aloneUpTo) {
@@ -23,7 +23,7 @@ public record Staff(Function<String, Set<Role>> roles, Map<String, Long> aloneUp
         APPROVER
     }
 
-    /** Takes a copy, and evens out the case: Spring lower-cases keys from environment variables. */
+    /** Copies the limits with upper-case currencies, because Spring lower-cases keys from environment variables. */
     public Staff {
         aloneUpTo = aloneUpTo.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(

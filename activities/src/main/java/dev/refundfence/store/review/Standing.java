@@ -37,12 +37,13 @@ public record Standing(
     /**
      * A resolution that applies.
      *
-     * @param needsApproval whether a second operator must approve it; a booking may need one for what it names even if this is false
+     * @param needsApproval whether a second operator must approve it; {@code confirm_succeeded} may need one even if this is false,
+     *     depending on its details
      * @param obstacle why it would be refused now; null if it may be offered
      */
     public record Choice(Resolution resolution, boolean needsApproval, ResolutionAnswer.@Nullable Refused obstacle) {}
 
-    /** A case. {@code operationKey} and {@code outflow} are null if it concerns none; the amount is in the payment's currency. */
+    /** A case (a question for operators). {@code operationKey} and {@code outflow} may be null; the amount is in the payment's currency. */
     public record StoredCase(
             long id,
             CaseReason reason,

@@ -24,12 +24,12 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists and closes webhook gaps (docs/explanation/failover.md).
+ * Lists and closes webhook gaps: periods whose webhooks a database failover may have lost (docs/explanation/failover.md).
  *
  * <p>For example, support refunds 30.00 in Adyen's dashboard, and a failover loses that webhook. Adyen will not repeat it, and cannot be
- * asked, so the shop's request for the same 30.00 would be paid too. Each adoption therefore opens a gap at every provider. The
- * resolution {@value #ACCEPT_GAP} closes it, which {@link Resolutions} approves and rejects like any other. No settlement report closes
- * it, because one operator uploads those, and nothing proves that none is missing. Every method is idempotent. Thread-safe.
+ * asked, so the caller's request for the same 30.00 would be paid too. Adopting a database that may have lost commits therefore opens a gap
+ * at every provider. Two operators close it with the resolution {@value #ACCEPT_GAP}, which {@link Resolutions} approves or rejects. A
+ * settlement file cannot close it, because one operator uploads those, and one may be missing. Every method is idempotent. Thread-safe.
  */
 public final class WebhookGaps {
 
@@ -49,9 +49,9 @@ public final class WebhookGaps {
     }
 
     /**
-     * A time from which webhooks of a provider may be missing. Times are in UTC.
+     * A period from which webhooks of a provider may be missing.
      *
-     * @param version the number of the adoption, which a proposal repeats
+     * @param version the database's epoch (its number of adoptions), which a proposal must quote
      * @param from null if the start is unknown
      * @param proposal null unless one waits for its approval
      */
@@ -62,16 +62,16 @@ public final class WebhookGaps {
             Instant until,
             @Nullable Proposed proposal) {}
 
-    /** A proposal to accept a gap. Its approval repeats {@code effect}. */
+    /** A proposal to accept a gap. Its approval must quote {@code effect}. */
     public record Proposed(
             long id, String effect, String evidence, String reason, String proposedBy, Instant proposedAt) {}
 
-    /** The open gaps of all providers that have a payment, by name. */
+    /** The open gaps of all providers that have a payment, ordered by the provider's name. */
     public List<Gap> open() {
         return transactions.read(WebhookGaps::open);
     }
 
-    /** The same, in the caller's transaction. */
+    /** As {@link #open()}, in the given transaction. */
     public static List<Gap> open(DSLContext sql) {
         DatabaseIdentityRecord loss = lastLoss(sql);
         if (loss == null) {
@@ -105,7 +105,7 @@ public final class WebhookGaps {
                         row.getReason(),
                         row.getProposedBy(),
                         row.getProposedAt()));
-        // An earlier gap that is still open began before lost_from.
+        // If the gap of an earlier failover is still open, the combined gap began at an unknown time before lost_from.
         boolean isStartKnown = closed(sql, provider).getClosedEpoch() >= loss.getEpochBeforeLoss();
         return new Gap(
                 provider, loss.getEpoch(), isStartKnown ? loss.getLostFrom() : null, loss.getLostUntil(), waiting);
@@ -151,7 +151,7 @@ public final class WebhookGaps {
                 .orElse(null);
     }
 
-    /** Closes the gap, unless it is closed already or another adoption has widened it. */
+    /** Closes the gap, unless it is closed already or another failover has widened it since the proposal. */
     static ResolutionAnswer approve(
             DSLContext sql, ProposedResolution proposal, String effect, String approver, Staff staff) {
         ReviewResolutionsRecord row = proposal.row();

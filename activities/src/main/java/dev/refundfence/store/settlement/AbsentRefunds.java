@@ -24,19 +24,19 @@ import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
-/** Finds our booked refunds and returns that no file of the account has. */
+/** Finds the refunds and returns in our records that appear in no settlement file of the account. */
 record AbsentRefunds(Transactions transactions, Content account) {
 
-    // Bookings that one statement checks, so that it ends long before the socket's time-out.
+    // How many booked refunds one query checks, so that it ends long before the socket's time-out.
     private static final int RANGE = 10_000;
 
     /**
-     * @param isReturn whether what is absent is the refund's return
-     * @param since when the absent refund or return was booked
+     * @param isReturn true if the files lack the refund's return; false if they lack the refund itself
+     * @param since when we booked that refund or return
      */
     record Absent(String providerRefundId, InBooks books, boolean isReturn, Instant since) {}
 
-    /** Passes on the refunds that were booked in this time, ends included, oldest first. No transaction is open meanwhile. */
+    /** Passes on the absent refunds that were booked in this period (inclusive), oldest first. {@code action} runs outside transactions. */
     void forEachBatch(Instant since, Instant until, Consumer<List<Absent>> action) {
         Instant next = since;
         while (!next.isAfter(until)) {
@@ -57,7 +57,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
         }
     }
 
-    /** The returns that were booked in this time, however old their refunds are. Returns are rare, so all are checked. */
+    /** The absent returns that were booked in this period, however old their refunds are. Returns are rare, so one query suffices. */
     List<Absent> returns(Instant since, Instant until) {
         Table<?> returned = REFUND_JOBS
                 .forceIndex("ix_refund_jobs_provider_state")
@@ -66,7 +66,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
         return transactions.read(sql -> select(sql, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
     }
 
-    /** What is absent of the refund with this id. */
+    /** The refund with this id and its return, as far as they are absent from the files. */
     List<Absent> of(DSLContext sql, String providerRefundId) {
         Table<?> bookings = REFUND_JOBS.join(OUTFLOWS).on(Outflows.IS_BOOKING);
         Condition which = REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId);
@@ -85,7 +85,8 @@ record AbsentRefunds(Transactions transactions, Content account) {
                 .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 // No file can name a refund that has no id at its provider.
                 .and(OUTFLOWS.REFERENCE.ne(DSL.concat(DSL.inline(ShownRefund.LOCAL), REFUND_JOBS.PROVIDER_KEY)))
-                // The date of an earlier refund is only its caller's word.
+                // An earlier refund that the caller declared is not expected in any period, because its date is
+                // unverified.
                 .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
                 .and(REFUND_JOBS.PROVIDER.eq(account.provider()))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()))

@@ -26,16 +26,16 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what our records of one account say about a batch of lines, in the caller's transaction. The statements name their
- * index, because several begin with provider and account, and the server only estimates for a long list of values.
+ * Finds the refunds and outflows in our records that match settlement lines of one account. The queries force their index, because several
+ * indexes begin with provider and account, and the server only estimates which is best for a long IN list.
  */
 record Books(DSLContext sql, String provider, String account) {
 
     /**
      * A refund in our records.
      *
-     * @param shown its state is as in {@code refund_jobs}, and for one made outside also {@code reported}; its amount is what was booked,
-     *     else what was ordered
+     * @param shown the refund as a statement shows it. Its state is as in {@code refund_jobs}, or {@code reported} for an unconfirmed
+     *     outside refund. Its amount is the booked one, or else the requested one
      * @param providerRefundId null while it is unknown
      * @param bookedAt null unless it was booked
      */
@@ -44,7 +44,7 @@ record Books(DSLContext sql, String provider, String account) {
             @Nullable String providerRefundId,
             @Nullable Instant bookedAt) {}
 
-    /** Selects a row of {@code refund_jobs} as a statement shows it. Where the booked amount is null, it has the ordered one. */
+    /** Selects a row of {@code refund_jobs} as a statement shows it, with the requested amount where the booked amount is null. */
     static SelectField<InBooks> job(Field<Long> bookedMinor, Field<String> bookedCurrency) {
         return DSL.row(
                         REFUND_JOBS.SCOPE,
@@ -57,7 +57,7 @@ record Books(DSLContext sql, String provider, String account) {
                         new InBooks(scope, key, paymentId, state, new Money(minor, currency)));
     }
 
-    /** The lines' refunds by the provider's id in the line. Found by that id, else by our key, else among the outflows. */
+    /** Our refunds for these lines, by the line's refund id. They are matched by that id, else by our provider key, else by an outflow. */
     Map<String, Refund> of(List<SettlementLine> lines) {
         Map<String, Refund> found = jobs(
                 REFUND_JOBS.PROVIDER_REFUND_ID,
@@ -91,12 +91,13 @@ record Books(DSLContext sql, String provider, String account) {
         lines.forEach(line -> amounts.put(line.providerRefundId(), line.amount()));
         Table<?> outflows = OUTFLOWS.forceIndex("uk_outflows_once");
         Condition refunds = Outflows.ofAccount(provider, account, Outflow.Kind.REFUND);
-        // Our refund has the provider's id only once it is booked or pending.
+        // refund_jobs has the provider's id only once the refund is booked or pending, but its outflow may have it
+        // earlier.
         Map<String, Refund> found = jobs(
                 OUTFLOWS.REFERENCE,
                 outflows.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID), refunds),
                 amounts.keySet());
-        // A row that only a line of a failure has made adds nothing to that line.
+        // Skip an outflow that never counted and has no proof: only the line of a failed refund has created it.
         outflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
                 .filter(row -> row.getScope() != null && (row.getCountedAt() != null || row.getProven() != null))
                 .forEach(row -> found.putIfAbsent(
@@ -115,7 +116,7 @@ record Books(DSLContext sql, String provider, String account) {
                 .intoMap(OUTFLOWS.REFERENCE);
     }
 
-    /** An outflow of a registered payment, as one that was made outside. */
+    /** An outflow of a registered payment, shown as a refund that was made outside. {@code inFile} stands in for an unknown amount. */
     static Refund refund(OutflowsRecord row, Money inFile) {
         Outflow outflow = Outflows.of(row);
         String state = outflow.isConfirmed() ? "succeeded" : outflow.counts() ? row.getState() : "failed";

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chargebacks and reversals of one dispute in a file, and the rules that name their difference from our records. Pure.
+ * The chargebacks and reversals of one dispute in a settlement file, and how they differ from our records. Pure.
  *
- * @param here its lines in this file, in their order; not empty
- * @param everywhere its lines in all files of the account, this one included
- * @param outflow null if our records have never heard of it
- * @param providerPaymentIds those that our records have for that outflow
- * @param inBooks null unless that outflow is of a registered payment
+ * @param here the dispute's lines in this file, in order; not empty
+ * @param everywhere the dispute's lines in all files of the account, this one included
+ * @param outflow the dispute's outflow; null if our records have none
+ * @param providerPaymentIds the payment ids that our records have for that outflow
+ * @param inBooks null unless that outflow belongs to a registered payment
  */
 record ComparedDispute(
         List<SettlementLine> here,
@@ -30,7 +30,7 @@ record ComparedDispute(
         List<String> providerPaymentIds,
         @Nullable InBooks inBooks) {
 
-    /** Null if file and books agree, or the payment is not ours. Each difference is open. */
+    /** Null if the files agree with our records, or the payment is not ours. A dispute's difference always counts as open. */
     @Nullable
     DifferenceKind difference() {
         if (isContradicted()) {
@@ -63,8 +63,8 @@ record ComparedDispute(
     }
 
     /**
-     * The lines to store as hints, chargebacks first: a reversal in a file must not keep its chargeback from counting.
-     * Those of other payments are among them, because their payment may be registered later.
+     * The lines to store as hints. Chargebacks come first, so that a reversal in the same file cannot keep its chargeback from counting.
+     * Lines of unregistered payments are included, because those may be registered later.
      */
     List<SettlementLine> evidence() {
         if (repeatsProvenLoss()) {
@@ -75,13 +75,13 @@ record ComparedDispute(
                 && outflow.status().overruled()
                 && !(isContradicted() && hasNewVersion());
         if (isDismissed) {
-            // It may have been dismissed as a copy of a loss that the caller has reported, which a reversal puts in
-            // doubt.
+            // Keep only the reversal. Operators may have dismissed this loss as a duplicate of one that the caller
+            // reported, and the reversal then questions the caller's loss.
             return here.stream()
                     .filter(line -> !isTaken() && line.status() != Status.CHARGEBACK)
                     .toList();
         }
-        // The files decide only where the provider has never answered.
+        // A reversal is dropped if the files together still show the money as gone and the provider never answered.
         boolean canBeAsked = outflow != null && outflow.status().proven() != null;
         return here.stream()
                 .filter(line -> canBeAsked || line.status() == Status.CHARGEBACK || !isTaken())
@@ -89,7 +89,7 @@ record ComparedDispute(
                 .toList();
     }
 
-    /** Whether all files together have one line, with the payment and the amount of a loss that the provider has reported. */
+    /** Whether the files only repeat a loss that the provider has confirmed: one chargeback, with the same payment and amount. */
     private boolean repeatsProvenLoss() {
         return outflow != null
                 && outflow.isConfirmed()
@@ -101,7 +101,7 @@ record ComparedDispute(
                                 && providerPaymentIds.containsAll(line.providerPaymentIds()));
     }
 
-    /** Whether all files together say that the customer has the money. A file may be missing, so dates count for more than the number of lines. */
+    /** Whether all files together show that the customer has the money. Dates outrank counts, because a file may be missing. */
     private boolean isTaken() {
         Instant taken = last(Status.CHARGEBACK);
         Instant back = last(Status.CHARGEBACK_REVERSED);
@@ -122,7 +122,7 @@ record ComparedDispute(
                 && (outflow == null || outflow.status().proven() == null);
     }
 
-    /** Whether this file describes a chargeback as no other does. */
+    /** Whether this file has a chargeback line whose entry, amount or payment appears in no other file. */
     private boolean hasNewVersion() {
         List<String> own = versions(here).toList();
         List<String> all = versions(everywhere).toList();
@@ -142,7 +142,7 @@ record ComparedDispute(
                 && (isTaken() || sum(Status.CHARGEBACK) > sum(Status.CHARGEBACK_REVERSED));
     }
 
-    /** Whether the files show a reversal for each chargeback but perhaps a later one, and that just the booked amount is still gone. */
+    /** Whether the booked amount is what the files show as still gone, such as 30.00 after 50.00 charged back and 20.00 reversed. */
     private boolean isPartlyBack(Money booked) {
         long back = sum(Status.CHARGEBACK_REVERSED);
         long unreversed = entries(Status.CHARGEBACK) - entries(Status.CHARGEBACK_REVERSED);
@@ -151,7 +151,7 @@ record ComparedDispute(
                 && everywhere.stream().allMatch(line -> line.amount().currency().equals(booked.currency()));
     }
 
-    /** Null if there is no such line, or one has no date. */
+    /** The date of the newest line with this status; null if there is none, or if one has no date. */
     private @Nullable Instant last(Status status) {
         List<@Nullable Instant> dates = everywhere.stream()
                 .filter(line -> line.status() == status)
@@ -160,7 +160,7 @@ record ComparedDispute(
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 
-    /** In minor units, with each entry once. A reversal may be for a part only. */
+    /** The sum of the lines with this status, in minor units. An entry that several files repeat counts once. */
     private long sum(Status status) {
         return everywhere.stream()
                 .filter(line -> line.status() == status)
@@ -178,7 +178,7 @@ record ComparedDispute(
                 .count();
     }
 
-    /** Whether the provider, or two operators, have said that we keep the money. That may have been before a second chargeback. */
+    /** Whether the provider or two operators have said that we keep the money, and the files show no second chargeback against that. */
     private boolean isSettledAsReversed() {
         return outflow != null
                 && !outflow.counts()

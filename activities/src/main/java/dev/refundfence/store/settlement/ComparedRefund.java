@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One refund of a file, and the rules that name its difference from our records. Pure.
+ * One refund of a settlement file, and how it differs from our records. Pure.
  *
- * @param here its lines in this file, in their order; not empty
- * @param everywhere its lines in all files of the account, this one included
- * @param books null if our records do not have it
- * @param counting the outflow with its id; null unless that lowers a payment's balance
+ * @param here the refund's lines in this file, in order; not empty
+ * @param everywhere the refund's lines in all files of the account, this one included
+ * @param books the refund in our records; null if they do not have it
+ * @param counting the outflow with the refund's id; null unless it lowers a payment's balance
  */
 record ComparedRefund(
         List<SettlementLine> here,
@@ -21,7 +21,7 @@ record ComparedRefund(
         Books.@Nullable Refund books,
         @Nullable Outflow counting) {
 
-    /** Null if file and books agree. */
+    /** Null if the files agree with our records. */
     @Nullable
     DifferenceKind difference() {
         if (isRepeated(Status.SUCCEEDED) || isRepeated(Status.RETURNED)) {
@@ -33,7 +33,7 @@ record ComparedRefund(
             return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : withoutBooking();
         }
         if (books.bookedAt() != null && !isBooked()) {
-            // Our refund under another id of the provider. It may have failed there, before its key was replaced.
+            // We booked this refund under another provider id. The line's id may be an earlier attempt that came back.
             if (counting == null && has(everywhere, Status.SUCCEEDED) && has(everywhere, Status.RETURNED)) {
                 return unlessAmountDiffers(DifferenceKind.CAME_BACK);
             }
@@ -47,13 +47,13 @@ record ComparedRefund(
         };
     }
 
-    /** Whether there is a difference that is not settled. A return is settled unless our records still count the refund. */
+    /** Whether there is a difference that needs attention. A returned refund needs none once our records no longer count it. */
     boolean isOpen() {
         DifferenceKind difference = difference();
         return difference == DifferenceKind.CAME_BACK ? counting != null : difference != null;
     }
 
-    /** Whether our records have a booking under this very id. */
+    /** Whether our records have booked the refund under the id that the file has. */
     boolean isBooked() {
         return books != null
                 && books.bookedAt() != null
@@ -61,15 +61,16 @@ record ComparedRefund(
     }
 
     /**
-     * The lines to store as evidence, payouts first. A payout that our records lack is always among them, whatever another
-     * line says: anybody with the role can write a line, so only a look-up may show that the money came back.
+     * The lines to store as evidence, payouts first. A payout that our records lack is included even if another line reverses it: any
+     * reviewer can edit a file, so only a look-up at the provider may show that the money came back.
      */
     List<SettlementLine> evidence() {
         DifferenceKind difference = difference();
         if (difference == null) {
-            // Operators may have booked an unproven id on another payment than its line names.
+            // Store an agreeing line if the id is unproven: operators may have booked it on another payment than the
+            // line's.
             boolean isUnproven = counting != null && counting.status().proven() == null;
-            // The file may be older than the return. Or the provider has paid after all, and that webhook was lost.
+            // Also if only our records show a return. The file may be older, or the provider has paid after all.
             boolean lacksReturn = books != null && books.shown().state().equals("returned") && !isUndone(everywhere);
             return here.stream()
                     .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
@@ -90,7 +91,7 @@ record ComparedRefund(
         return here.stream().filter(this::hasOtherAmount).findFirst().orElse(here.getFirst());
     }
 
-    /** Overlapping files, and a provider's different reports, repeat the same entry. */
+    /** Whether the files have different entries with this status. The same entry in overlapping files or reports is no repetition. */
     private boolean isRepeated(Status status) {
         return has(here, status)
                 && everywhere.stream()
@@ -102,7 +103,7 @@ record ComparedRefund(
                         > 1;
     }
 
-    /** A line that says "failed" does not undo a payout: it contradicts it. */
+    /** The difference for a refund that we have not booked. A line "failed" contradicts a payout, but does not undo it. */
     private @Nullable DifferenceKind withoutBooking() {
         if (movedNothing()) {
             return null;
@@ -120,7 +121,7 @@ record ComparedRefund(
         return here.stream().anyMatch(this::hasOtherAmount) ? DifferenceKind.OTHER_AMOUNT : otherwise;
     }
 
-    /** Than our records have; without books, than another line in its currency has. */
+    /** Whether the line's amount differs from our records, or, if they lack the refund, from another line in the same currency. */
     private boolean hasOtherAmount(SettlementLine line) {
         if (books != null) {
             return line.differsFrom(books.shown().amount());

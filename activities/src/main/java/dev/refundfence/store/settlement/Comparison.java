@@ -24,13 +24,13 @@ import org.jooq.DSLContext;
 import org.jooq.Record;
 import org.jooq.Result;
 
-/** Puts each refund and dispute of a stored file next to its lines in the account's other files, and next to our records. */
+/** Pairs each refund and dispute of a stored settlement file with its lines in the account's other files and with our records. */
 record Comparison(Transactions transactions, SettlementFile file) {
 
-    /** Lines of a refund and of a dispute are kept apart, even if they have the same id. */
+    /** Compared refunds and disputes. They are kept apart, even if a refund and a dispute have the same id. */
     record Compared(List<ComparedRefund> refunds, List<ComparedDispute> disputes) {
 
-        /** Those whose first line is one of these. What has lines in several batches belongs to the first. */
+        /** Keeps those whose first line is among these line numbers, so that a refund with lines in several chunks is handled once. */
         Compared beginningAt(Set<Long> lines) {
             Predicate<List<SettlementLine>> within =
                     here -> lines.contains(here.getFirst().line());
@@ -45,8 +45,8 @@ record Comparison(Transactions transactions, SettlementFile file) {
     }
 
     /**
-     * Passes on each refund and dispute of the file once, together with the number of the file's lines that are done after that batch. No
-     * transaction is open meanwhile.
+     * Passes on each refund and dispute of the file once, in chunks, with the number of lines done so far. {@code action} runs outside
+     * transactions.
      */
     void forEachBatch(ObjLongConsumer<Compared> action) {
         long linesDone = 0;
@@ -57,7 +57,7 @@ record Comparison(Transactions transactions, SettlementFile file) {
         }
     }
 
-    /** The provider's ids in the next batch of lines, by the line's number. */
+    /** The provider's refund ids in the next chunk of lines, by line number. */
     private SortedMap<Long, String> idsAfter(long line) {
         Map<Long, String> ids =
                 transactions.read(sql -> sql.select(SETTLEMENT_LINES.LINE, SETTLEMENT_LINES.PROVIDER_REFUND_ID)
@@ -69,7 +69,7 @@ record Comparison(Transactions transactions, SettlementFile file) {
         return new TreeMap<>(ids);
     }
 
-    /** The refunds and disputes with these ids that the file has. */
+    /** Compares the file's refunds and disputes that have these ids. */
     Compared of(DSLContext sql, Collection<String> providerRefundIds) {
         Result<Record> rows = sql.select(SETTLEMENT_LINES.fields())
                 .from(SETTLEMENT_LINES.forceIndex("ix_settlement_lines_refund"))

@@ -35,12 +35,12 @@ public enum DifferenceKind implements Worded {
         this.advice = advice;
     }
 
-    /** For people; the wording may change. */
+    /** A heading for operators; the wording may change. */
     public String title() {
         return title;
     }
 
-    /** What it means and what to do, for people. */
+    /** What the difference means and what the operator should do. */
     public String advice() {
         return advice;
     }

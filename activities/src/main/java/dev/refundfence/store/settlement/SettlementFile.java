@@ -4,11 +4,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A settlement file that was brought.
+ * An uploaded settlement file.
  *
- * @param id the same whenever the same bytes are brought for the same account
+ * @param id the same whenever the same bytes are uploaded for the same account
  * @param content what the file is
- * @param broughtBy the operator who brought it first
+ * @param broughtBy the operator who uploaded it first
  * @param broughtAt when, by the database's clock
  * @param state {@link #STORING}, {@link #INTERRUPTED}, {@link #COMPARING} or {@link #DONE}
  * @param linesDone how many refund lines the current step has finished
@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 public record SettlementFile(
         long id, Content content, String broughtBy, Instant broughtAt, String state, long linesDone) {
 
-    /** Its lines are being stored. None of them counts yet. */
+    /** The file's lines are being stored. No comparison uses them yet. */
     public static final String STORING = "storing";
 
-    /** Storing stopped. None of its lines counts; bringing the file again goes on from there. */
+    /** Storing has stopped, and no comparison uses the file's lines. Uploading the file again resumes it. */
     public static final String INTERRUPTED = "interrupted";
 
-    /** All its lines count. Those that differ from our records are being stored as evidence. */
+    /** All lines are stored. Those that differ from our records are being stored as evidence. */
     public static final String COMPARING = "comparing";
 
-    /** It has a statement. */
+    /** The comparison has finished, and the file has a statement. */
     public static final String DONE = "done";
 
     /**
@@ -39,7 +39,7 @@ public record SettlementFile(
      * @param refundLines how many of its lines are about refunds
      * @param periodFrom the start of the time that it covers; null if it has no dates
      * @param periodUntil the end of that time; null with it
-     * @param overruled the doubt in spite of which an operator had it taken, at most 300 characters; null if there was none
+     * @param overruled the warning that the operator overrode with {@code force}, at most 300 characters; null if there was none
      * @param passedOver its rows that may give money back and were not read, by type, in at most 300 characters; null if none
      */
     public record Content(

@@ -22,15 +22,15 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores settlement files. A file is too large for one transaction, so its lines are stored in batches and count only
- * after {@link #markStored}. Every method is idempotent. Thread-safe.
+ * Stores settlement files. A file is too large for one transaction, so its lines are stored in chunks, and comparisons use them only after
+ * {@link #markStored}. Every method is idempotent. Thread-safe.
  */
 public final class SettlementFiles {
 
     /** The most lines that one statement writes or reads. */
     public static final int BATCH = 1_000;
 
-    // A batch takes a fraction of a second, or some seconds if every line is evidence.
+    // A file without progress for this long counts as interrupted. One chunk of lines takes a few seconds at most.
     private static final Duration STOPPED_AFTER = Duration.ofMinutes(1);
 
     private final Transactions transactions;
@@ -43,12 +43,12 @@ public final class SettlementFiles {
         this.disputes = new DisputeInbox(transactions);
     }
 
-    /** Records that the file is brought now, and returns it as far as it is stored. */
+    /** Records the start of an upload, and returns the file with the progress of any earlier upload. */
     public SettlementFile begin(Content content, String operator) {
         Condition same = is(content.provider(), content.account(), content.sha256());
         return transactions.write(sql -> {
             // Two statements, because for ON DUPLICATE KEY UPDATE MariaDB demands the right to update every inserted
-            // column, and the application's user may not change what a file is.
+            // column, and the application's database user may update only a file's progress.
             int known = sql.update(SETTLEMENT_FILES)
                     .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
                     .where(same)
@@ -87,12 +87,12 @@ public final class SettlementFiles {
         return first(SETTLEMENT_FILES.ID.eq(id));
     }
 
-    /** Null if these bytes were never brought for this account. */
+    /** Null if these bytes were never uploaded for this account. */
     public @Nullable SettlementFile find(String provider, String account, String sha256) {
         return first(is(provider, account, sha256));
     }
 
-    /** The files that were brought last, newest first. */
+    /** The most recently uploaded files, newest first. */
     public List<SettlementFile> newest(int limit) {
         return transactions.read(sql -> select(sql, DSL.noCondition(), limit));
     }
@@ -114,7 +114,7 @@ public final class SettlementFiles {
         });
     }
 
-    /** Stores 1 to {@link #BATCH} lines, which follow the first {@code before} refund lines of the file. */
+    /** Stores 1 to {@link #BATCH} lines. {@code before}: how many refund lines of the file precede them. */
     public void add(long fileId, long before, List<SettlementLine> lines) {
         List<@Nullable Object> values = new ArrayList<>();
         for (SettlementLine line : lines) {
@@ -141,7 +141,7 @@ public final class SettlementFiles {
         });
     }
 
-    /** Makes all lines of the file count. Throws {@link IllegalStateException} if some are not stored. */
+    /** Marks the file as fully stored, so that comparisons use its lines. Throws {@link IllegalStateException} if any is missing. */
     public void markStored(long fileId) {
         transactions.write(sql -> {
             SettlementFilesRecord row = sql.selectFrom(SETTLEMENT_FILES)
@@ -195,7 +195,7 @@ public final class SettlementFiles {
                 .execute();
     }
 
-    /** Selects the files of this account whose lines count. */
+    /** Selects the completely stored files of this account. */
     static Condition counts(Content account) {
         return SETTLEMENT_FILES
                 .PROVIDER

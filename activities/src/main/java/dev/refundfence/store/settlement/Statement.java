@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  * A settlement file compared with our records as they are at {@code madeAt}. Times are by the database's clock.
  *
  * @param since refunds that were booked from this time on are expected in a file
- * @param until and up to this time
+ * @param until the end of the period that begins with {@code since}
  * @param open how many differences need a person or a look-up; the day is closed at zero
  * @param totals by currency, in alphabetical order
  * @param counts of each kind of difference that occurs, the most urgent first
  * @param differences the most urgent kind first; of a very long list only a part, see {@link Count#notListed}
  * @param refundsBeforeSince refunds of the file that were left out, because they are older than the {@code since} asked for
- * @param bookedAfterLastRow our refunds that were booked within the delay after {@code until} and are in no file; many of
- *     them suggest that the file is cut off
+ * @param bookedAfterLastRow our refunds that were booked within the delay after {@code until} and are in no file; many of them suggest that
+ *     the file is cut off
  * @param amountsNotCompared refunds that the file has only in another currency than our records
  */
 public record Statement(
@@ -43,8 +43,8 @@ public record Statement(
     }
 
     /**
-     * One currency. Our side has the booked refunds that the file names, and those of its period that no file names.
-     * {@code carriedOver} are refunds from before that period that no file names; they are in no other sum.
+     * The sums of one currency. The sums "in books" have our booked refunds that the file names, and those of the file's period that no
+     * file names. {@code carriedOver} are refunds from before that period that no file names; they are in no other sum.
      */
     public record Total(
             String currency,
@@ -104,7 +104,7 @@ public record Statement(
         }
     }
 
-    /** A refund in our records. {@code operationKey} is null for one that was made outside. */
+    /** A refund in our records. {@code operationKey} is null if we did not send it, as for a refund in the provider's dashboard. */
     public record InBooks(String scope, @Nullable String operationKey, String paymentId, String state, Money amount) {}
 
     /** What an operator wrote about a difference. */

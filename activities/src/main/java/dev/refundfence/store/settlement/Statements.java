@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Statements {
 
-    // A refund that was "not yet" in one file must be "missing" in a later one, also if payouts are monthly.
+    // How far before a file's period we look for refunds that no file has. Over a month, because payouts may be
+    // monthly.
     private static final Duration CARRIED_FOR = Duration.ofDays(35);
 
     private static final int DIGEST_LENGTH = 32;
@@ -51,9 +52,9 @@ public final class Statements {
     /**
      * Compares the file with our records as they are now.
      *
-     * @param delay how long after its booking a refund may be in no file
-     * @param since leaves out what is older, in the file and in our records; null for the file's own period, extended back
-     *     over the account's earlier files
+     * @param delay how long after its booking a refund may be absent from all files before it is "missing"
+     * @param since leaves out what is older, in the file and in our records; null for the file's own period, extended back over the
+     *     account's earlier files
      */
     public Statement of(SettlementFile file, Duration delay, @Nullable Instant since) {
         Instant now = transactions.read(DatabaseClock::read);
@@ -167,7 +168,7 @@ public final class Statements {
         });
     }
 
-    /** So that the same refund need not be explained a second time in the list of orphans. */
+    /** Dismisses the refund's orphans too, so that operators need not explain the same refund twice. */
     private static void dismissOrphans(
             DSLContext sql, Content account, String providerRefundId, String operator, String reason) {
         List<Long> ids = sql.select(PROVIDER_OBSERVATIONS.ID)
@@ -183,7 +184,7 @@ public final class Statements {
         return new AbsentRefunds(transactions, file.content());
     }
 
-    /** The reports of all days without activity have the same bytes, so that one file stands for each of them. */
+    /** The end of the compared period. For an empty file it is now: all empty reports have the same bytes, and so share one stored file. */
     private static Instant until(SettlementFile file, Instant now) {
         return Objects.requireNonNullElse(
                 file.content().periodUntil(), file.content().refundLines() == 0 ? now : file.broughtAt());
@@ -194,7 +195,7 @@ public final class Statements {
                 file.content().periodFrom(), Objects.requireNonNullElse(firstBooking, file.broughtAt()));
     }
 
-    /** Never earlier than the account's first file: nobody has brought the files of the time before. */
+    /** The start of the search for absent refunds. Never before the account's first file, because no file covers the time before. */
     private Instant carriedFrom(SettlementFile file, Instant own) {
         Instant firstFile = transactions.read(
                 sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.BROUGHT_AT)))
@@ -220,7 +221,7 @@ public final class Statements {
                         difference(kind, true, dispute.here().getFirst(), dispute.everywhere(), dispute.inBooks()));
     }
 
-    /** An explanation rests on the lines of all files, so it holds in every file's statement. */
+    /** The digest covers the lines of all files, so an explanation of this difference holds in every file's statement. */
     private static Difference difference(
             DifferenceKind kind,
             boolean open,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Adds up a statement in bounded memory. Not thread-safe. */
 final class Tally {
 
-    /** Of each kind, this many open differences are listed, and as many others. The rest is only counted. */
+    /** For each kind of difference, up to this many open ones and this many closed ones are listed. The rest are only counted. */
     private static final int MOST_LISTED = 2_000;
 
     /** The columns of a {@link Total}. */
@@ -95,7 +95,7 @@ final class Tally {
         beforeSince++;
     }
 
-    /** When the oldest of the file's refunds was booked; null if none was. */
+    /** When the oldest of the file's refunds was booked in our records; null if none was. */
     @Nullable
     Instant firstBooking() {
         return firstBooking;
