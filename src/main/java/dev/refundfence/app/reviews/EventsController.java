@@ -61,7 +61,7 @@ class EventsController {
     @PostMapping("/redrive")
     Redriven redriveEvents(@RequestBody(required = true) RedriveBody body, Principal operator) {
         List<String> wanted = body.events();
-        int redriven = events.redrive(wanted, operator.getName(), body.why());
+        int redriven = events.redrive(wanted, operator.getName(), ResolutionBody.text("reason", body.reason()));
         LOG.info("{} of {} events were redriven", redriven, wanted.size());
         return new Redriven(redriven, wanted.size() - redriven);
     }
@@ -89,10 +89,6 @@ class EventsController {
             }
             // A null id is skipped like any unknown id.
             return eventIds.stream().filter(Objects::nonNull).toList();
-        }
-
-        String why() {
-            return ResolutionBody.text("reason", reason);
         }
     }
 }

@@ -1,5 +1,9 @@
 package dev.refundfence.app.reviews;
 
+import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.store.operations.PersonalContent;
+import dev.refundfence.store.operations.PersonalContent.Answer;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
@@ -27,17 +31,19 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows a payment's outflows and cases, and takes decisions about them. {@link OperatorApiConfiguration} has checked the role. */
+/** Shows a payment's outflows and cases, takes decisions about them, and erases the payment's personal content. */
 @RestController
 @RequestMapping(path = "/operator/v1/payments/{scope}/{paymentId}", produces = MediaType.APPLICATION_JSON_VALUE)
 class PaymentReviewController {
 
     private final PaymentQueries payments;
     private final ReviewService service;
+    private final PersonalContent content;
 
-    PaymentReviewController(PaymentQueries payments, ReviewService service) {
+    PaymentReviewController(PaymentQueries payments, ReviewService service, PersonalContent content) {
         this.payments = payments;
         this.service = service;
+        this.content = content;
     }
 
     /** {@code resolutions}: those about the payment itself, the oldest first. */
@@ -101,8 +107,42 @@ class PaymentReviewController {
         return Created.at("/operator/v1/payments/" + scope + "/" + paymentId).body(outcome);
     }
 
+    /**
+     * The request for an erasure.
+     *
+     * @param reason Why, in at most 500 characters. It goes into the audit log, so name a ticket and not the person.
+     */
+    record ErasureBody(@Nullable String reason) {}
+
+    /** {@code erasedRows}: how many rows still had their text. */
+    record Erasure(int erasedRows) {}
+
+    /**
+     * Erases the reasons, metadata, providers' replies, operators' notes and uploaded lines of a payment. Amounts, ids and keys stay. It
+     * cannot be undone, and is safe to repeat.
+     */
+    @PostMapping("/erase")
+    Erasure erasePayment(
+            @PathVariable String scope,
+            @PathVariable String paymentId,
+            @RequestBody(required = true) ErasureBody body,
+            Principal operator) {
+        String reason = ResolutionBody.text("reason", body.reason());
+        Subject.OfPayment payment = subject(scope, paymentId);
+        return switch (content.erase(payment.scope().value(), payment.paymentId(), operator.getName(), reason)) {
+            case Answer.Erased(int rows) -> new Erasure(rows);
+            case Answer.UnknownPayment() ->
+                throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
+            case Answer.InUse() ->
+                throw new ProblemException(
+                        OperatorProblem.PAYMENT_IN_USE,
+                        "nothing was erased: the payment has an open refund, case, dispute or proposal, a returned refund that"
+                                + " nobody has handled, or a line that waits in a batch; finish that, and erase again");
+        };
+    }
+
     // The database ignores trailing blanks, so an unvalidated id could match another payment.
-    private static Subject subject(String scope, String paymentId) {
+    private static Subject.OfPayment subject(String scope, String paymentId) {
         if (!Scope.isValid(scope) || !OperationKey.isValid(paymentId)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
         }

@@ -140,7 +140,6 @@ final class ReviewApiFixture implements AutoCloseable {
         RefundRequestsController.class,
         RefundRequestService.class,
         PaymentReviewController.class,
-        ErasureController.class,
         EventsController.class,
         ProvidersController.class,
         LowBalancesController.class,

@@ -307,10 +307,7 @@ public final class PaymentIntake {
                 .sql
                 .select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(
-                        REFUND_JOBS.SCOPE.eq(locked.row.getScope()),
-                        REFUND_JOBS.PAYMENT_ID.eq(locked.row.getPaymentId()),
-                        which)
+                .where(Balances.refundsOf(locked.row), which)
                 .fetch(REFUND_JOBS.ID)
                 .stream()
                 .map(id -> LockedRefund.lock(locked.sql, id));

@@ -126,6 +126,11 @@ public final class Balances {
         return new Payment.At(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
     }
 
+    /** Selects the payment's rows in {@code refund_jobs}. */
+    public static Condition refundsOf(PaymentsRecord payment) {
+        return REFUND_JOBS.SCOPE.eq(payment.getScope()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
+    }
+
     public static Condition is(String scope, String paymentId) {
         return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
@@ -146,7 +151,7 @@ public final class Balances {
     public static long undecided(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(REFUND_JOBS.SCOPE.eq(payment.getScope()), REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()))
+                .where(refundsOf(payment))
                 .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
                 .and(REFUND_JOBS.APPROVED_DIGEST.isNull())
                 .and(REFUND_JOBS.CLOSED_AT.isNull())
@@ -184,7 +189,7 @@ public final class Balances {
     static PaymentBooks summedBooks(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
         var read = sql.select(REFUND_COLUMNS)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(REFUND_JOBS.SCOPE.eq(payment.getScope()), REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()))
+                .where(refundsOf(payment))
                 .and(REFUND_JOBS.SUMMED.eq(false))
                 .union(DSL.select(REFUND_COLUMNS).from(REFUND_JOBS).where(REFUND_JOBS.ID.eq(refundId)));
         List<PaymentBooks.Refund> refunds = read.fetch(Balances::refund).stream()

@@ -37,9 +37,7 @@ public final class Cases {
     }
 
     /** Reopens the payment's accepted cases after a won dispute, because operators may have counted on that dispute's money. */
-    static void reopen(LockedPayment locked) {
-        DSLContext sql = locked.sql;
-        PaymentsRecord payment = locked.row;
+    static void reopen(DSLContext sql, PaymentsRecord payment) {
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
                 .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))

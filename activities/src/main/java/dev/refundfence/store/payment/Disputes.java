@@ -242,7 +242,7 @@ public final class Disputes {
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
         if (isWin) {
-            Cases.reopen(payment);
+            Cases.reopen(payment.sql, payment.row);
             Outflows.doubtCallersLosses(payment);
         }
         // A changed result is checked by a read, because the order of reports is uncertain: events and reads are dated

@@ -145,12 +145,11 @@ public final class LockedPayment {
             DSLContext sql, String from, List<String> values, Supplier<List<Payment.At>> wanted) {
         boolean mayWait = takeFirstLock(sql);
         try {
-            List<LockedPayment> found = PlainSql.query(
+            return PlainSql.list(
                     sql,
                     "SELECT " + COLUMNS + " FROM " + from + (mayWait ? " FOR UPDATE" : " FOR UPDATE NOWAIT"),
-                    rows -> all(sql, rows),
+                    row -> of(sql, row),
                     values.toArray());
-            return Objects.requireNonNullElse(found, List.of());
         } catch (DataAccessException e) {
             if (mayWait || !BUSY.contains(Transactions.errorCode(e))) {
                 throw e;
@@ -164,14 +163,6 @@ public final class LockedPayment {
                             again, all.getFirst().provider(), all.getFirst().account(), ids),
                     e);
         }
-    }
-
-    private static List<LockedPayment> all(DSLContext sql, ResultSet rows) throws SQLException {
-        List<LockedPayment> payments = new ArrayList<>();
-        do {
-            payments.add(of(sql, rows));
-        } while (rows.next());
-        return payments;
     }
 
     /** The payment in a row that this transaction has selected for update, and that begins with the {@link #COLUMNS}. */

@@ -229,10 +229,7 @@ public final class PaymentReads {
                 .sql
                 .select(REFUND_JOBS.ID, REFUND_JOBS.CLOSED_AT)
                 .from(REFUND_JOBS)
-                .where(
-                        REFUND_JOBS.SCOPE.eq(payment.row.getScope()),
-                        REFUND_JOBS.PAYMENT_ID.eq(payment.row.getPaymentId()))
-                .and(REFUND_JOBS.CLOSED_AT.isNotNull())
+                .where(Balances.refundsOf(payment.row), REFUND_JOBS.CLOSED_AT.isNotNull())
                 .fetch()
                 .stream()
                 .filter(job -> books.refund(job.value1()).mayBePaidLate())

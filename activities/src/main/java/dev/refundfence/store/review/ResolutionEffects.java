@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import dev.refundfence.schema.tables.records.CasesRecord;
 import static dev.refundfence.schema.Tables.CASES;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
@@ -76,13 +77,11 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void accept(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         Situation situation = rules.situation();
-        if (Worded.parse(
-                        CaseReason.class,
-                        Objects.requireNonNull(situation.storedCase(caseId)).getReason())
-                == CaseReason.PAYMENT_UNREAD) {
+        CasesRecord accepted = Objects.requireNonNull(situation.storedCase(caseId));
+        if (CaseReason.PAYMENT_UNREAD.word().equals(accepted.getReason())) {
             PaymentReads.endRequest(payment());
         }
-        if (situation.isShort(situation.storedCase(caseId))) {
+        if (situation.isShort(accepted)) {
             // Operators accept the shortfall because other outflows cover it, so poll those in case one comes back.
             Cases.watchOutflows(payment(), any -> true);
         }

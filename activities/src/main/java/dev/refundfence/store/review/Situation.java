@@ -147,9 +147,8 @@ record Situation(
     }
 
     /** Whether the case's refund has paid the customer less than the caller was told, ignoring the payment's other outflows. */
-    boolean isShort(@Nullable CasesRecord named) {
-        return named != null
-                && named.getJobId() != null
+    boolean isShort(CasesRecord named) {
+        return named.getJobId() != null
                 && (books.shortfall(books.refund(named.getJobId()), List.of()) != 0
                         || CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason()));
     }

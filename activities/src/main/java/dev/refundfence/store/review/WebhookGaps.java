@@ -1,5 +1,6 @@
 package dev.refundfence.store.review;
 
+import java.util.Objects;
 import static dev.refundfence.schema.Tables.CLOSED_GAPS;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
@@ -105,8 +106,9 @@ public final class WebhookGaps {
                         row.getReason(),
                         row.getProposedBy(),
                         row.getProposedAt()));
+        Long closedEpoch = sql.fetchValue(CLOSED_GAPS.CLOSED_EPOCH, CLOSED_GAPS.PROVIDER.eq(provider));
         // If the gap of an earlier failover is still open, the combined gap began at an unknown time before lost_from.
-        boolean isStartKnown = closed(sql, provider).getClosedEpoch() >= loss.getEpochBeforeLoss();
+        boolean isStartKnown = Objects.requireNonNullElse(closedEpoch, 0L) >= loss.getEpochBeforeLoss();
         return new Gap(
                 provider, loss.getEpoch(), isStartKnown ? loss.getLostFrom() : null, loss.getLostUntil(), waiting);
     }
@@ -191,11 +193,6 @@ public final class WebhookGaps {
 
     private static void record(DSLContext sql, ReviewResolutionsRecord row, Kind kind, String operator, String reason) {
         OperatorActions.record(sql, new Action(operator, kind, null, row.getEffect(), reason, row.getEvidence()));
-    }
-
-    private static ClosedGapsRecord closed(DSLContext sql, String provider) {
-        return sql.fetchOptional(CLOSED_GAPS, CLOSED_GAPS.PROVIDER.eq(provider))
-                .orElseGet(() -> new ClosedGapsRecord(provider, 0L));
     }
 
     /** Every change of the provider's gap, or of a proposal about it, takes this lock first. */

@@ -113,8 +113,7 @@ record ComparedDispute(
 
     /** Whether the files differ about the payment or the amount of a chargeback, and the provider has not said which is right. */
     private boolean isContradicted() {
-        long payments = everywhere.stream()
-                .filter(line -> line.status() == Status.CHARGEBACK)
+        long payments = lines(Status.CHARGEBACK)
                 .map(SettlementLine::providerPaymentIds)
                 .distinct()
                 .count();
@@ -153,17 +152,14 @@ record ComparedDispute(
 
     /** The date of the newest line with this status; null if there is none, or if one has no date. */
     private @Nullable Instant last(Status status) {
-        List<@Nullable Instant> dates = everywhere.stream()
-                .filter(line -> line.status() == status)
-                .<@Nullable Instant>map(SettlementLine::at)
-                .toList();
+        List<@Nullable Instant> dates =
+                lines(status).<@Nullable Instant>map(SettlementLine::at).toList();
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 
     /** The sum of the lines with this status, in minor units. An entry that several files repeat counts once. */
     private long sum(Status status) {
-        return everywhere.stream()
-                .filter(line -> line.status() == status)
+        return lines(status)
                 .map(line -> Map.entry(line.entry(), line.amount()))
                 .distinct()
                 .mapToLong(entry -> entry.getValue().minor())
@@ -171,11 +167,11 @@ record ComparedDispute(
     }
 
     private long entries(Status status) {
-        return everywhere.stream()
-                .filter(line -> line.status() == status)
-                .map(SettlementLine::entry)
-                .distinct()
-                .count();
+        return lines(status).map(SettlementLine::entry).distinct().count();
+    }
+
+    private Stream<SettlementLine> lines(Status status) {
+        return everywhere.stream().filter(other -> other.status() == status);
     }
 
     /** Whether the provider or two operators have said that we keep the money, and the files show no second chargeback against that. */

@@ -99,11 +99,10 @@ public final class SettlementFiles {
 
     /** A stored file whose comparison has stopped, as after a crash; null if there is none. */
     public @Nullable SettlementFile leftUncompared() {
-        return first(SETTLEMENT_FILES
-                .STORED_AT
-                .isNotNull()
-                .and(SETTLEMENT_FILES.COMPARED_AT.isNull())
-                .and(SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.in(STOPPED_AFTER.negated()))));
+        return first(DSL.and(
+                SETTLEMENT_FILES.STORED_AT.isNotNull(),
+                SETTLEMENT_FILES.COMPARED_AT.isNull(),
+                SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.in(STOPPED_AFTER.negated()))));
     }
 
     /** Whether our records of this account have one of the lines' refunds or payments. At most {@link #BATCH} lines. */

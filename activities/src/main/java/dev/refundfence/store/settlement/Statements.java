@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -270,18 +269,15 @@ public final class Statements {
         if (differences.isEmpty()) {
             return differences;
         }
-        Map<List<String>, Explanation> given = new HashMap<>();
-        transactions
-                .read(sql -> sql.selectFrom(SETTLEMENT_EXPLANATIONS)
-                        .where(SETTLEMENT_EXPLANATIONS.PROVIDER.eq(account.provider()))
-                        .and(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT.eq(account.account()))
-                        .and(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID.in(differences.stream()
-                                .map(Difference::providerRefundId)
-                                .toList()))
-                        .fetch())
-                .forEach(row -> given.put(
-                        List.of(row.getProviderRefundId(), row.getDigest()),
-                        new Explanation(row.getExplainedBy(), row.getReason(), row.getAt())));
+        List<String> ids =
+                differences.stream().map(Difference::providerRefundId).toList();
+        Map<List<String>, Explanation> given = transactions.read(sql -> sql.selectFrom(SETTLEMENT_EXPLANATIONS)
+                .where(SETTLEMENT_EXPLANATIONS.PROVIDER.eq(account.provider()))
+                .and(SETTLEMENT_EXPLANATIONS.PROVIDER_ACCOUNT.eq(account.account()))
+                .and(SETTLEMENT_EXPLANATIONS.PROVIDER_REFUND_ID.in(ids))
+                .fetchMap(
+                        row -> List.of(row.getProviderRefundId(), row.getDigest()),
+                        row -> new Explanation(row.getExplainedBy(), row.getReason(), row.getAt())));
         return differences.stream()
                 .map(difference ->
                         difference.explainedBy(given.get(List.of(difference.providerRefundId(), difference.digest()))))
