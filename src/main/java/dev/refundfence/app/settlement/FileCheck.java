@@ -105,7 +105,7 @@ final class FileCheck {
                 entries.build().toArray(),
                 1,
                 faults,
-                "it repeats line %d; bring each report once, as it was downloaded");
+                "it repeats line %d; upload each report once, as it was downloaded");
         if (faults.count() == 0) {
             findRepeats(
                     rows,

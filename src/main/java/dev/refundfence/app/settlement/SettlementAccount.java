@@ -30,7 +30,7 @@ public record SettlementAccount(String provider, String account, ReportFormat fo
                 .filter(any -> any.recognises(csv.header()))
                 .findFirst()
                 .orElseThrow(() ->
-                        new IllegalArgumentException("its first row is that of no settlement file. Bring " + takes));
+                        new IllegalArgumentException("its header matches no known format. Upload " + takes));
         if (!List.of(plain.name(), format.name()).contains(found.name())) {
             throw new IllegalArgumentException("it is " + found.title() + ", and " + provider + " takes " + takes
                     + ". Name the provider that it is from, or set refunds.providers." + provider

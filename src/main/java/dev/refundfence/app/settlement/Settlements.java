@@ -152,7 +152,7 @@ public final class Settlements {
             own.close();
             throw new ProblemException(
                     OperatorProblem.TOO_MANY_FILES,
-                    "other files are being stored; bring this one again in a minute",
+                    "other files are being stored; upload this one again in a minute",
                     Duration.ofMinutes(1));
         }
         return () -> {
@@ -248,7 +248,7 @@ public final class Settlements {
             }
             files.compare(file);
         } catch (IOException | RuntimeException e) {
-            LOG.error("Settlement file {} is not done; bring it again", file.id(), e);
+            LOG.error("Settlement file {} is not done; upload it again", file.id(), e);
         } finally {
             running.remove(file.id());
             leave.run();

@@ -154,7 +154,7 @@ class FileCheckTest {
             PLAIN  | re_1                | 8,8E+15             | it has 5 columns
             PLAIN  | 2500                | 25.00               | line 2: amount_minor must be a whole number
             PLAIN  | succeeded           | lost                | line 2: status must be
-            PLAIN  | provider_refund_id  | id                  | its first row is that of no settlement file
+            PLAIN  | provider_refund_id  | id                  | its header matches no known format
             """)
     void changed_value_is_refused_with_its_line_and_column(
             SampleFormat format, String right, String wrong, String refusal) {

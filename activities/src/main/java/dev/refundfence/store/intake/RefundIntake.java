@@ -123,7 +123,7 @@ public final class RefundIntake {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn(
-                    "operation_key_conflict: refund {} has the meaning {} and was asked for with {}",
+                    "operation_key_conflict: refund {} is stored with request hash {} and was requested with {}",
                     request.key(),
                     conflict.storedHash(),
                     conflict.givenHash());
@@ -405,7 +405,7 @@ public final class RefundIntake {
         LockedPayment payment = Objects.requireNonNull(locked);
         if (batch != null && !payment.at().equals(batch.line().at())) {
             String message =
-                    "payment_id: it has come to stand for another payment since the check; upload the line again";
+                    "payment_id: its registration was corrected after the batch's check; upload the line again";
             return refuseUnstored(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
         RefusalCode refusal =

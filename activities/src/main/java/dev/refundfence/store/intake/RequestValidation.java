@@ -52,7 +52,7 @@ final class RequestValidation {
             return "amount_minor: " + inexpressible;
         }
         if (amount.minor() != captured && !contract.terms().partial()) {
-            return "amount_minor: the payment's provider is not known to refund a part of a payment; the whole is "
+            return "amount_minor: the payment's provider is not known to support partial refunds; the full amount is "
                     + captured;
         }
         return null;

@@ -110,7 +110,8 @@ record ReadRules(Situation situation, ProviderContract contract) {
         return total.minor() < DifferenceRules.booked(situation.books())
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
-                        "the provider shows less as refunded than our records, so that money may have come back: dismiss what has")
+                        "the provider shows less as refunded than our records, so a refund may have come back:"
+                                + " use dismiss_outflow on that one first")
                 : null;
     }
 

@@ -33,7 +33,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
 
     private static final Refused AWAITS_READ = new Refused(
             Obstacle.MAY_BE_PAID,
-            "a report has put this payment's records in doubt: try again when it has been read, or decide its case");
+            "a report contradicts our records: try again when the payment has been read, or decide its case");
 
     static final Refused DISPUTED = new Refused(
             Obstacle.PAYMENT_DISPUTED,

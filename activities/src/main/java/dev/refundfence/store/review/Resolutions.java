@@ -300,7 +300,7 @@ public final class Resolutions {
                 && (!resolution.isAllowedInBulk()
                         || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.pendingForEver() != null))) {
             return new Refused(
-                    Obstacle.NOT_IN_BULK, resolution.word() + " rests on one refund's own facts: decide it by itself");
+                    Obstacle.NOT_IN_BULK, resolution.word() + " is not allowed in bulk here: decide this refund by itself");
         }
         Refused refused = rules.refusal(resolution, details);
         var reads = new ReadRules(situation, rules.contract());

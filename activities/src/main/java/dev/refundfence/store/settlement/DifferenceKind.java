@@ -21,7 +21,7 @@ public enum DifferenceKind implements Worded {
             "The provider shows a refund that we do not know, or that did not succeed in our records. Search the provider's dashboard for its id to see who made it."),
     MISSING(
             "In our records, not in the file",
-            "No file has it, and the provider's delay has passed. Bring any file that you skipped, then ask the provider."),
+            "No file has it, and the provider's delay has passed. Upload any file that you skipped, then ask the provider."),
     NOT_BOOKED_YET(
             "In the file, not booked yet",
             "The provider is being asked. Look again in a minute; if it stays, the refund is pending or in review."),
