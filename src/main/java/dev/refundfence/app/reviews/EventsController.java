@@ -54,7 +54,7 @@ class EventsController {
             case "waiting" -> events.waiting(OperatorPage.mark(cursor), pageSize);
             default -> throw OperatorPage.invalid("state must be dead or waiting");
         };
-        return OperatorPage.of(items, pageSize, last -> place(last).text());
+        return OperatorPage.of(items, pageSize, last -> cursorOf(last).text());
     }
 
     /** Sends dead events again. Ids that are unknown or not dead are passed over. */
@@ -66,7 +66,7 @@ class EventsController {
         return new Redriven(redriven, wanted.size() - redriven);
     }
 
-    private static PageCursor place(UndeliveredEvent event) {
+    private static PageCursor cursorOf(UndeliveredEvent event) {
         Instant time = event.deadAt() == null ? event.nextTryAt() : event.deadAt();
         return new PageCursor(Objects.requireNonNull(time, "an undelivered event is dead or due"), event.id());
     }

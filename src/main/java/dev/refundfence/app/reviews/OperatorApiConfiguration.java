@@ -86,13 +86,13 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 // CSRF tokens need a session. The two RequestRules filters below protect against CSRF instead.
                 .csrf(CsrfConfigurer::disable)
                 .addFilterBefore(filter(RequestRules::sameOrigin), LogoutFilter.class)
-                .addFilterAfter(OperatorApiConfiguration::answerProblems, LogoutFilter.class)
+                .addFilterAfter(OperatorApiConfiguration::writeProblemResponses, LogoutFilter.class)
                 .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
                                 .jwtAuthenticationConverter(
                                         token -> sso.login(token).toAuthentication())))
                 .addFilterAfter(filter(RequestRules::changesAreNoForms), AuthorizationFilter.class)
-                .addFilterAfter(withinShare(bulkhead), AuthorizationFilter.class)
+                .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
@@ -135,7 +135,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     /** Turns exceptions of the token check and the per-operator limit into problem responses. Spring's exception handlers skip filters. */
-    private static void answerProblems(ServletRequest request, ServletResponse sent, FilterChain chain)
+    private static void writeProblemResponses(ServletRequest request, ServletResponse sent, FilterChain chain)
             throws IOException, ServletException {
         HttpServletResponse response = (HttpServletResponse) sent;
         try {
@@ -172,7 +172,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         }
     }
 
-    private static Filter withinShare(Bulkhead bulkhead) {
+    private static Filter perOperatorLimit(Bulkhead bulkhead) {
         return (received, response, chain) -> {
             HttpServletRequest request = (HttpServletRequest) received;
             bulkhead.admit(Bulkhead.Principal.operator(request.getRemoteUser()), request);

@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.RestController;
 class RunsController {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunsController.class);
-    private static final Duration SOON = Duration.ofSeconds(5);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     private final RefundQueries refunds;
     private final WorkflowClient client;
@@ -84,7 +84,7 @@ class RunsController {
             return new Unwedged(operationKey, ended);
         } catch (WorkflowServiceException unavailable) {
             throw new ProblemException(
-                    OperatorProblem.TEMPORAL_UNAVAILABLE, "Temporal is unavailable; it is safe to try again", SOON);
+                    OperatorProblem.TEMPORAL_UNAVAILABLE, "Temporal is unavailable; it is safe to try again", RETRY_AFTER);
         }
     }
 

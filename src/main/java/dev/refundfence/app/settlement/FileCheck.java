@@ -18,39 +18,39 @@ import org.jspecify.annotations.Nullable;
 /** Validates a whole settlement file before any of it is stored. Keeps only 24 bytes of each refund line in memory. Not thread-safe. */
 final class FileCheck {
 
-    private static final int MOST_LINES = 1_000_000;
+    private static final int MAX_LINES = 1_000_000;
 
     // Enough for a payout, a return and repetitions. Limited because the comparison loads all lines of a refund at
     // once.
-    private static final int MOST_LINES_OF_A_REFUND = 10;
+    private static final int MAX_LINES_PER_REFUND = 10;
 
     // So that no sum of a statement overflows.
-    private static final long MOST_MINOR = 1_000 * Money.MAX_MINOR;
+    private static final long MAX_TOTAL_MINOR = 1_000 * Money.MAX_MINOR;
 
     private final SettlementAccount account;
     private final ReportFormat format;
     private final Report report;
     private final List<SettlementLine> sample = new ArrayList<>();
-    private final LongStream.Builder numbers = LongStream.builder();
-    private final LongStream.Builder entries = LongStream.builder();
-    private final LongStream.Builder refunds = LongStream.builder();
+    private final LongStream.Builder lineNumbers = LongStream.builder();
+    private final LongStream.Builder entryHashes = LongStream.builder();
+    private final LongStream.Builder refundIdHashes = LongStream.builder();
     private long lines;
-    private long minor;
+    private long totalMinor;
     private long payouts;
-    private final @Nullable String doubt;
+    private final @Nullable String warning;
 
     /** Throws {@link IllegalArgumentException}, with a message for the operator, if the file must be refused. */
     FileCheck(CsvFile csv, SettlementAccount account) {
         this.account = account;
         format = account.formatOf(csv);
         report = account.open(csv);
-        LineFaults faults = report.readAll(this::add);
-        findRepeats(faults);
-        if (faults.count() > 0) {
-            throw new IllegalArgumentException(faults.count() + " of " + report.rows() + " lines are wrong:\n  "
-                    + String.join("\n  ", faults.first()));
+        LineFaults errors = report.readAll(this::add);
+        findRepeats(errors);
+        if (errors.count() > 0) {
+            throw new IllegalArgumentException(errors.count() + " of " + report.rows() + " lines are wrong:\n  "
+                    + String.join("\n  ", errors.first()));
         }
-        doubt = report.doubt();
+        warning = report.doubt();
     }
 
     Content content(String sha256, String name, @Nullable String overruled) {
@@ -80,45 +80,45 @@ final class FileCheck {
     /** Why the file may be incomplete or of another account; null if there is no sign of that. */
     @Nullable
     String doubt() {
-        return doubt;
+        return warning;
     }
 
     private void add(SettlementLine line) {
-        minor += line.amount().minor();
-        if (++lines > MOST_LINES || minor > MOST_MINOR) {
+        totalMinor += line.amount().minor();
+        if (++lines > MAX_LINES || totalMinor > MAX_TOTAL_MINOR) {
             throw new IllegalArgumentException(
-                    "it has more than " + MOST_LINES + " refunds, or their sum is too large; download shorter periods");
+                    "it has more than " + MAX_LINES + " refunds, or their sum is too large; download shorter periods");
         }
         if (sample.size() < SettlementFiles.BATCH) {
             sample.add(line);
         }
         payouts += line.status() == SettlementLine.Status.SUCCEEDED ? 1 : 0;
-        numbers.add(line.line());
-        refunds.add(hash(line.providerRefundId()));
-        entries.add(hash(line.providerRefundId() + " " + line.status() + " " + line.entry()));
+        lineNumbers.add(line.line());
+        refundIdHashes.add(hash(line.providerRefundId()));
+        entryHashes.add(hash(line.providerRefundId() + " " + line.status() + " " + line.entry()));
     }
 
-    private void findRepeats(LineFaults faults) {
-        long[] rows = numbers.build().toArray();
+    private void findRepeats(LineFaults errors) {
+        long[] rows = lineNumbers.build().toArray();
         findRepeats(
                 rows,
-                entries.build().toArray(),
+                entryHashes.build().toArray(),
                 1,
-                faults,
+                errors,
                 "it repeats line %d; upload each report once, as it was downloaded");
-        if (faults.count() == 0) {
+        if (errors.count() == 0) {
             findRepeats(
                     rows,
-                    refunds.build().toArray(),
-                    MOST_LINES_OF_A_REFUND,
-                    faults,
-                    "the refund of line %d is on more than " + MOST_LINES_OF_A_REFUND
+                    refundIdHashes.build().toArray(),
+                    MAX_LINES_PER_REFUND,
+                    errors,
+                    "the refund of line %d is on more than " + MAX_LINES_PER_REFUND
                             + " lines; is the column of its id right?");
         }
     }
 
     /** Reports each line whose hash occurs more than {@code allowed} times. Sorts, because a map would need ten times the memory. */
-    private static void findRepeats(long[] rows, long[] hashes, int allowed, LineFaults faults, String fault) {
+    private static void findRepeats(long[] rows, long[] hashes, int allowed, LineFaults errors, String message) {
         long[] sorted = hashes.clone();
         Arrays.sort(sorted);
         long[] firstRow = new long[sorted.length];
@@ -129,7 +129,7 @@ final class FileCheck {
             if (times[place]++ == 0) {
                 firstRow[place] = rows[i];
             } else if (times[place] > allowed) {
-                faults.add(rows[i], fault.replace("%d", "" + firstRow[place]));
+                errors.add(rows[i], message.replace("%d", "" + firstRow[place]));
             }
         }
     }

@@ -42,30 +42,30 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Settlements {
 
-    private static final int LONGEST_REASON = 500;
+    private static final int MAX_REASON_LENGTH = 500;
 
     private static final Logger LOG = LoggerFactory.getLogger(Settlements.class);
 
     // The check of the largest file needs about 70 MiB.
-    private static final int FILES_AT_ONCE = 2;
+    private static final int MAX_CONCURRENT_FILES = 2;
 
     // How long an upload waits for the result. A typical day's file is done by then, so the operator need not poll.
-    private static final Duration WAIT = Duration.ofSeconds(3);
+    private static final Duration UPLOAD_WAIT = Duration.ofSeconds(3);
 
     // With fewer refunds than this, a file in which we know none may be a quiet day on an account that other systems
     // use too.
-    private static final int ENOUGH_TO_DOUBT = 20;
+    private static final int MIN_LINES_FOR_ACCOUNT_WARNING = 20;
 
-    private static final long MOST_BYTES = 1L << 30;
-    private static final int LONGEST_NAME = 200;
+    private static final long MAX_BYTES = 1L << 30;
+    private static final int MAX_NAME_LENGTH = 200;
     private static final int FILES_LISTED = 100;
 
     private final List<SettlementAccount> accounts;
     private final SettlementFiles files;
     private final Statements statements;
     private final Bulkhead bulkhead;
-    private final Semaphore room = new Semaphore(FILES_AT_ONCE);
-    private final Set<Long> running = ConcurrentHashMap.newKeySet();
+    private final Semaphore uploadSlots = new Semaphore(MAX_CONCURRENT_FILES);
+    private final Set<Long> filesInProgress = ConcurrentHashMap.newKeySet();
 
     Settlements(RefundsProperties properties, Transactions transactions, Bulkhead bulkhead) {
         List<SettlementAccount> enabled = new ArrayList<>();
@@ -103,34 +103,34 @@ public final class Settlements {
     public SettlementFile bring(String provider, InputStream bytes, Label label, String operator) throws IOException {
         SettlementAccount account = account(provider);
         Upload upload = new Upload();
-        Runnable leave = () -> {};
+        Runnable releaseSlot = () -> {};
         Thread storing = null;
         try {
-            String sha256 = upload.receive(bytes, MOST_BYTES);
+            String sha256 = upload.receive(bytes, MAX_BYTES);
             SettlementFile known = files.find(provider, account.account(), sha256);
             boolean needsNoStoring =
-                    known != null && (known.state().equals(SettlementFile.DONE) || running.contains(known.id()));
+                    known != null && (known.state().equals(SettlementFile.DONE) || filesInProgress.contains(known.id()));
             if (known != null && needsNoStoring && label.refunds() == null) {
                 return known;
             }
-            leave = takeRoom(operator);
+            releaseSlot = acquireUploadSlot(operator);
             FileCheck check = check(upload, account, label.refunds());
             if (known != null && needsNoStoring) {
                 return known;
             }
-            String doubt = known == null ? doubt(check, account) : null;
-            if (doubt != null && !label.force()) {
-                throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + doubt);
+            String warning = known == null ? warning(check, account) : null;
+            if (warning != null && !label.force()) {
+                throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + warning);
             }
             SettlementFile file =
-                    files.begin(check.content(sha256, Bounded.text(label.name(), LONGEST_NAME), doubt), operator);
+                    files.begin(check.content(sha256, Bounded.text(label.name(), MAX_NAME_LENGTH), warning), operator);
             LOG.info(
                     "Settlement file {} of {} has {} refund lines",
                     file.id(),
                     provider,
                     file.content().refundLines());
             // A separate thread also uses the workers' connection pool, whose time-outs are longer than a request's.
-            Runnable whenStored = leave;
+            Runnable whenStored = releaseSlot;
             storing = Thread.ofPlatform()
                     .daemon()
                     .name("settlement-" + file.id())
@@ -139,16 +139,16 @@ public final class Settlements {
             return file(file.id());
         } finally {
             if (storing == null) {
-                leave.run();
+                releaseSlot.run();
                 upload.close();
             }
         }
     }
 
     /** Acquires an upload slot of the operator and one of this instance. Returns the action that releases both. */
-    private Runnable takeRoom(String operator) {
+    private Runnable acquireUploadSlot(String operator) {
         Bulkhead.Permit own = bulkhead.acquire(Bulkhead.Principal.operator(operator), Bulkhead.Work.FILE);
-        if (!room.tryAcquire()) {
+        if (!uploadSlots.tryAcquire()) {
             own.close();
             throw new ProblemException(
                     OperatorProblem.TOO_MANY_FILES,
@@ -156,7 +156,7 @@ public final class Settlements {
                     Duration.ofMinutes(1));
         }
         return () -> {
-            room.release();
+            uploadSlots.release();
             own.close();
         };
     }
@@ -177,23 +177,23 @@ public final class Settlements {
 
     /** The current statement. {@code since}: a day in UTC or a time with its offset, in ISO 8601; null for the default. */
     public Statement statement(long id, @Nullable String since) {
-        SettlementFile file = done(id);
+        SettlementFile file = requireDone(id);
         return statements.of(file, account(file.content().provider()).delay(), since == null ? null : since(since));
     }
 
     /** Throws unless the text is a valid reason for {@link #explain}. */
     public static void checkReason(String reason) {
-        if (reason.isBlank() || reason.length() > LONGEST_REASON) {
+        if (reason.isBlank() || reason.length() > MAX_REASON_LENGTH) {
             throw new ProblemException(
                     RequestProblem.BODY_INVALID,
-                    "reason must say what you found out, in at most " + LONGEST_REASON + " characters");
+                    "reason must say what you found out, in at most " + MAX_REASON_LENGTH + " characters");
         }
     }
 
     /** Records the operator's explanation, which closes the refund's difference with this {@code digest}. Idempotent. */
     public void explain(long id, String providerRefundId, String digest, String reason, String operator) {
         checkReason(reason);
-        SettlementFile file = done(id);
+        SettlementFile file = requireDone(id);
         if (!statements.explain(
                 file, account(file.content().provider()).delay(), providerRefundId, digest, operator, reason.strip())) {
             throw new ProblemException(
@@ -206,11 +206,11 @@ public final class Settlements {
     @Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     public void compareWhatWasLeft() {
         SettlementFile left = files.leftUncompared();
-        if (left != null && running.add(left.id())) {
+        if (left != null && filesInProgress.add(left.id())) {
             try {
                 files.compare(left);
             } finally {
-                running.remove(left.id());
+                filesInProgress.remove(left.id());
             }
         }
     }
@@ -230,9 +230,9 @@ public final class Settlements {
         }
     }
 
-    private @Nullable String doubt(FileCheck check, SettlementAccount account) {
+    private @Nullable String warning(FileCheck check, SettlementAccount account) {
         if (check.doubt() == null
-                && check.sample().size() >= ENOUGH_TO_DOUBT
+                && check.sample().size() >= MIN_LINES_FOR_ACCOUNT_WARNING
                 && !files.knowsAny(account.provider(), account.account(), check.sample())) {
             return "it seems to be of another account: our records have none of its first "
                     + check.sample().size() + " refunds, and none of their payments";
@@ -240,8 +240,8 @@ public final class Settlements {
         return check.doubt();
     }
 
-    private void store(SettlementFile file, Upload upload, SettlementAccount account, Runnable leave) {
-        running.add(file.id());
+    private void store(SettlementFile file, Upload upload, SettlementAccount account, Runnable releaseSlot) {
+        filesInProgress.add(file.id());
         try (upload) {
             if (file.state().equals(SettlementFile.STORING)) {
                 storeLines(file, upload, account);
@@ -250,8 +250,8 @@ public final class Settlements {
         } catch (IOException | RuntimeException e) {
             LOG.error("Settlement file {} is not done; upload it again", file.id(), e);
         } finally {
-            running.remove(file.id());
-            leave.run();
+            filesInProgress.remove(file.id());
+            releaseSlot.run();
         }
     }
 
@@ -275,13 +275,13 @@ public final class Settlements {
 
     private static void await(Thread storing) {
         try {
-            storing.join(WAIT);
+            storing.join(UPLOAD_WAIT);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private SettlementFile done(long id) {
+    private SettlementFile requireDone(long id) {
         SettlementFile file = file(id);
         if (!file.state().equals(SettlementFile.DONE)) {
             throw new ProblemException(

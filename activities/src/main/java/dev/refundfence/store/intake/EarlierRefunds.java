@@ -69,7 +69,7 @@ final class EarlierRefunds {
     private final @Nullable RefundedTotal total;
     private final Map<String, ReportedRefund> listed = new HashMap<>();
     private final Map<String, Known> known;
-    private final boolean nothingWasAsked;
+    private final boolean hasNoRefundRequest;
 
     private EarlierRefunds(LockedPayment payment, History history) {
 
@@ -77,11 +77,11 @@ final class EarlierRefunds {
         this.history = history;
         this.read = history.read();
         this.total = read == null ? null : read.total();
-        this.known = inBooks(payment, read != null);
-        this.nothingWasAsked = payment.allBooks().hasOnlyHistory();
+        this.known = knownRefunds(payment, read != null);
+        this.hasNoRefundRequest = payment.allBooks().hasOnlyHistory();
         history.listed().stream()
                 .filter(entry -> entry.refund() != null)
-                .forEach(entry -> addListed(Objects.requireNonNull(entry.refund()), ownKey(entry)));
+                .forEach(entry -> addListed(Objects.requireNonNull(entry.refund()), ownOperationKey(entry)));
         if (total != null) {
             total.listed().forEach((id, minor) -> addListed(succeeded(id, minor, null), null));
         }
@@ -97,7 +97,7 @@ final class EarlierRefunds {
     static boolean areDeclared(LockedPayment payment, List<EarlierRefund> refunds) {
         String currency = payment.row.getCurrency();
         Map<Integer, Known> matches =
-                HistoryMatching.match(refunds, currency, inBooks(payment, false).values());
+                HistoryMatching.match(refunds, currency, knownRefunds(payment, false).values());
         return IntStream.range(0, refunds.size()).allMatch(i -> {
             Known match = matches.get(i);
             String key = refunds.get(i).operationKey();
@@ -107,7 +107,7 @@ final class EarlierRefunds {
         });
     }
 
-    private static Map<String, Known> inBooks(LockedPayment payment, boolean isRead) {
+    private static Map<String, Known> knownRefunds(LockedPayment payment, boolean isRead) {
         PaymentBooks books = payment.allBooks();
         Map<String, Known> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
@@ -145,7 +145,7 @@ final class EarlierRefunds {
     }
 
     /** The operation key of the refund of ours that the listed entry belongs to, or null. A very recent send has no outflow yet. */
-    private @Nullable String ownKey(ProviderEvent entry) {
+    private @Nullable String ownOperationKey(ProviderEvent entry) {
         return entry.about().providerKey() == null
                 ? null
                 : payment.sql.fetchValue(
@@ -198,12 +198,12 @@ final class EarlierRefunds {
     /** {@code match} is null if neither our records nor the provider's list have this refund. */
     private boolean declare(String field, EarlierRefund refund, @Nullable Known match) {
         String key = refund.operationKey();
-        RefundJobsRecord asked = key == null ? null : Jobs.find(payment.sql, refundKey(key));
-        requireFit(field, refund, match, asked);
+        RefundJobsRecord requested = key == null ? null : Jobs.find(payment.sql, refundKey(key));
+        validate(field, refund, match, requested);
         if (match != null && match.operationKey() != null) {
             return false;
         }
-        boolean isHistory = key == null ? nothingWasAsked : asked == null;
+        boolean isHistory = key == null ? hasNoRefundRequest : requested == null;
         String reference = match == null ? newReference(refund) : match.reference();
         Origin origin = payment.origin(
                 Outflow.Source.CALLER, Origin.Grade.PROOF, history.contract().isFailureFinal());
@@ -224,16 +224,16 @@ final class EarlierRefunds {
         if (isHistory) {
             outflow.markAsHistory();
         }
-        if (asked != null) {
-            outflow.assignTo(asked);
+        if (requested != null) {
+            outflow.assignTo(requested);
         } else if (key != null) {
             storeAsSucceeded(key, refund, outflow);
         }
         return outflow.save() || isNews;
     }
 
-    private void requireFit(
-            String field, EarlierRefund refund, @Nullable Known match, @Nullable RefundJobsRecord asked) {
+    private void validate(
+            String field, EarlierRefund refund, @Nullable Known match, @Nullable RefundJobsRecord requested) {
         Instant at = refund.refundedAt();
         Money amount = money(refund.amountMinor());
         AccountTerms account = history.contract().account();
@@ -245,12 +245,12 @@ final class EarlierRefunds {
                     + ".refunded_at must be given, and be before the provider's setting only-refunder-since; set that"
                     + " to a time after the last refund of any other system");
         }
-        if (asked != null && !asked.getPaymentId().equals(payment.row.getPaymentId())) {
-            throw invalid(field + ".operation_key names a refund of payment " + asked.getPaymentId()
+        if (requested != null && !requested.getPaymentId().equals(payment.row.getPaymentId())) {
+            throw invalid(field + ".operation_key names a refund of payment " + requested.getPaymentId()
                     + "; each key has one payment");
         }
-        if (asked != null && asked.getAmountMinor() != refund.amountMinor() && wasDeclared(asked)) {
-            throw invalid(field + ".amount_minor: this key was declared with " + Jobs.amount(asked)
+        if (requested != null && requested.getAmountMinor() != refund.amountMinor() && wasDeclared(requested)) {
+            throw invalid(field + ".amount_minor: this key was declared with " + Jobs.amount(requested)
                     + ", which cannot change");
         }
         if (match == null && isListComplete()) {
@@ -258,7 +258,7 @@ final class EarlierRefunds {
                     + " for this payment; check its id, amount and"
                     + " date, or repeat this request when the provider has made it");
         }
-        if (match != null && refund.operationKey() != null && asked == null && isAmbiguous(refund, match)) {
+        if (match != null && refund.operationKey() != null && requested == null && isAmbiguous(refund, match)) {
             throw invalid(field + ".provider_refund_id is needed, because refund " + match.reference()
                     + " has this amount and date and may have paid a request here; give the id, or leave out"
                     + " refunded_at if yours is another refund");

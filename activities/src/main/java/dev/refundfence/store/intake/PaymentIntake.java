@@ -45,7 +45,7 @@ public final class PaymentIntake {
      * The review reasons for which an unsent refund is checked again when its payment changes. {@code captured_less} and
      * {@code captured_more} are left out: a caller that gave the payment in the wrong unit has probably given the refund in that unit too.
      */
-    private static final List<String> CURABLE_REVIEWS = Stream.of(
+    private static final List<String> RECHECKED_REVIEW_REASONS = Stream.of(
                     ReviewReason.REFUNDED_OUTSIDE,
                     ReviewReason.EXCEEDS_REFUNDABLE,
                     ReviewReason.REFUSED_FOR_NOW,
@@ -156,7 +156,7 @@ public final class PaymentIntake {
         }
         changed |= history != null && EarlierRefunds.declare(locked, history);
         if (changed) {
-            reopenReviews(locked);
+            recheckReviews(locked);
         }
         return locked.stored();
     }
@@ -173,13 +173,13 @@ public final class PaymentIntake {
     }
 
     private static void requireSame(Payment stored, Payment payment) {
-        if (!isSameButForTheAmount(stored, payment)) {
+        if (!isSameExceptAmount(stored, payment)) {
             throw conflict("payment_id stands for another payment: " + describe(stored)
                     + "; if that was a mistake, send a correction");
         }
     }
 
-    private static boolean isSameButForTheAmount(Payment one, Payment other) {
+    private static boolean isSameExceptAmount(Payment one, Payment other) {
         return one.at().equals(other.at())
                 && one.captured().currency().equals(other.captured().currency());
     }
@@ -213,11 +213,11 @@ public final class PaymentIntake {
         if (wrong.equals(right)) {
             return locked.stored();
         }
-        boolean onlyTheAmount = isSameButForTheAmount(wrong, right);
+        boolean onlyTheAmount = isSameExceptAmount(wrong, right);
         if (!onlyTheAmount) {
             requireNothingSent(locked);
             requireNothingLeftBehind(locked.allBooks(), wrong, right);
-            requireOnlyItsOwnRefunds(locked);
+            requireNoRefundByProviderId(locked);
         }
         locked.registerAs(right);
         long missing = locked.row.getExcessMinor() - locked.allBooks().unsent();
@@ -230,11 +230,11 @@ public final class PaymentIntake {
                             + " too low");
         }
         if (!wrong.at().equals(right.at())) {
-            refunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::doubtAgain);
+            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::doubtAgain);
         }
-        reopenReviews(locked);
+        recheckReviews(locked);
         // Re-evaluate the holds of open refunds, because approvals and disputes are tied to the provider's payment id.
-        refunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::update);
+        lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::update);
         OperatorActions.record(
                 locked.sql,
                 new OperatorActions.Action(
@@ -250,8 +250,8 @@ public final class PaymentIntake {
      * Refuses to correct the provider's id while an open refund was requested by that id. For example, order-7 is wrongly registered as
      * pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's customer.
      */
-    private static void requireOnlyItsOwnRefunds(LockedPayment locked) {
-        LockedRefund other = refunds(locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.BY_PROVIDERS_ID.isTrue()))
+    private static void requireNoRefundByProviderId(LockedPayment locked) {
+        LockedRefund other = lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.BY_PROVIDERS_ID.isTrue()))
                 .findAny()
                 .orElse(null);
         if (other != null) {
@@ -296,13 +296,13 @@ public final class PaymentIntake {
         }
     }
 
-    private static void reopenReviews(LockedPayment locked) {
+    private static void recheckReviews(LockedPayment locked) {
         locked.write();
-        refunds(locked, REFUND_JOBS.FIRST_SENT_AT.isNull().and(REFUND_JOBS.REVIEW_REASON.in(CURABLE_REVIEWS)))
+        lockRefunds(locked, REFUND_JOBS.FIRST_SENT_AT.isNull().and(REFUND_JOBS.REVIEW_REASON.in(RECHECKED_REVIEW_REASONS)))
                 .forEach(refund -> EvidenceRule.judgeAgain(refund, "its caller has changed the payment"));
     }
 
-    private static Stream<LockedRefund> refunds(LockedPayment locked, Condition which) {
+    private static Stream<LockedRefund> lockRefunds(LockedPayment locked, Condition which) {
         return locked
                 .sql
                 .select(REFUND_JOBS.ID)

@@ -64,14 +64,14 @@ public final class RefundIntake {
     private final DailyLimits limits;
     private final Map<String, Long> approvalAbove;
     private final @Nullable Admissions admissions;
-    private final Consumer<RefundRequest> start;
+    private final Consumer<RefundRequest> startWorkflow;
 
     /**
      * @param contracts the contract of a provider by its name; null for a provider that is not configured here
      * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is empty
      *     there is no limit; otherwise the limit of an unlisted currency is zero
      * @param admissions lets a new refund skip the dispatcher's queue if nothing waits there; null to queue every refund
-     * @param start starts the workflow of a refund that has skipped the queue, after the commit; must not block
+     * @param startWorkflow starts the workflow of a refund that has skipped the queue, after the commit; must not block
      */
     public RefundIntake(
             Transactions transactions,
@@ -79,13 +79,13 @@ public final class RefundIntake {
             DailyLimits limits,
             Map<String, Long> approvalAbove,
             @Nullable Admissions admissions,
-            Consumer<RefundRequest> start) {
+            Consumer<RefundRequest> startWorkflow) {
         this.approvalAbove = Map.copyOf(approvalAbove);
         this.transactions = transactions;
         this.limits = limits;
         this.contracts = contracts;
         this.admissions = admissions;
-        this.start = start;
+        this.startWorkflow = startWorkflow;
     }
 
     /** A copy that starts no workflow, for a request that is accepted from within its own workflow. */
@@ -104,14 +104,14 @@ public final class RefundIntake {
 
     /** As {@link #accept(RefundRequest)}. {@code operator} is the requesting operator, whom another must approve; null for a caller. */
     public AcceptAnswer accept(RefundRequest request, @Nullable String operator) {
-        return conclude(request, operator, storeOrReplay(request, operator));
+        return recordAnswer(request, operator, storeOrReplay(request, operator));
     }
 
     /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public AcceptAnswer refuse(RefundRequest request, @Nullable String operator, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
-        return conclude(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
+        return recordAnswer(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
     }
 
     /** Whether any refund is stored under this key. */
@@ -119,7 +119,7 @@ public final class RefundIntake {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private AcceptAnswer conclude(RefundRequest request, @Nullable String operator, AcceptAnswer answer) {
+    private AcceptAnswer recordAnswer(RefundRequest request, @Nullable String operator, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn(
@@ -134,7 +134,7 @@ public final class RefundIntake {
         // After a refusal the caller may ask again, while somebody pays the customer another way, so the payment
         // remembers it. A stored refusal is noted too: it may stem from an operator's request, which was not noted.
         if (operator == null
-                && (answer instanceof Conflict || answer instanceof Refused || joinsAnOperator(request, answer))) {
+                && (answer instanceof Conflict || answer instanceof Refused || repeatsOperatorRequest(request, answer))) {
             noteRefusal(request.key().scope().value(), request.paymentId());
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
@@ -183,7 +183,7 @@ public final class RefundIntake {
     }
 
     /** Whether the caller has repeated the key of an operator's unpaid request, which operators can still reject or withdraw. */
-    private boolean joinsAnOperator(RefundRequest request, AcceptAnswer answer) {
+    private boolean repeatsOperatorRequest(RefundRequest request, AcceptAnswer answer) {
         return answer instanceof AlreadyAccepted
                 && transactions.read(sql -> isOperatorsUnpaid(Objects.requireNonNull(Jobs.find(sql, request.key()))));
     }
@@ -281,7 +281,7 @@ public final class RefundIntake {
         RefusalCode refusal = refusal(
                 payment,
                 earlierMinor + request.amount().minor(),
-                () -> transactions.read(sql -> undecided(sql, payment, Balances.books(sql, payment))));
+                () -> transactions.read(sql -> undecidedMinor(sql, payment, Balances.books(sql, payment))));
         return refusal == null ? limits.check(request) : lineRefusal(refusal, payment, earlierMinor);
     }
 
@@ -370,7 +370,7 @@ public final class RefundIntake {
                 : RefusalCode.EXCEEDS_REFUNDABLE;
     }
 
-    private static long undecided(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+    private static long undecidedMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
         return Balances.undecided(sql, payment) + books.sums().reported();
     }
 
@@ -400,16 +400,16 @@ public final class RefundIntake {
         ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
         Refused invalid = RequestValidation.fault(request, locked == null ? null : locked.row, contract);
         if (invalid != null) {
-            return refuseUnstored(sql, request, invalid);
+            return refuseWithoutStoring(sql, request, invalid);
         }
         LockedPayment payment = Objects.requireNonNull(locked);
         if (batch != null && !payment.at().equals(batch.line().at())) {
             String message =
                     "payment_id: its registration was corrected after the batch's check; upload the line again";
-            return refuseUnstored(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
+            return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
         RefusalCode refusal =
-                refusal(payment.row, request.amount().minor(), () -> undecided(sql, payment.row, payment.books()));
+                refusal(payment.row, request.amount().minor(), () -> undecidedMinor(sql, payment.row, payment.books()));
         boolean mayBeLost =
                 refusal != null && mayBeLostRequest(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
@@ -417,16 +417,16 @@ public final class RefundIntake {
             payment.recount();
         }
         if (refusal != null && batch != null) {
-            return refuseUnstored(sql, request, lineRefusal(refusal, payment.row, 0));
+            return refuseWithoutStoring(sql, request, lineRefusal(refusal, payment.row, 0));
         }
         if (refusal != null && !refusal.isStored()) {
-            return refuseUnstored(sql, request, balanceRefusal(refusal));
+            return refuseWithoutStoring(sql, request, balanceRefusal(refusal));
         }
         Refused tooLarge = refusal != null || (batch != null && batch.terms().isCancelled())
                 ? null
                 : batch == null ? limits.check(request) : batch.allowance().take(request);
         if (tooLarge != null) {
-            return refuseUnstored(sql, request, tooLarge);
+            return refuseWithoutStoring(sql, request, tooLarge);
         }
         RefundJobsRecord row = newRow(request, payment, Objects.requireNonNull(contract));
         if (operator != null && batch == null) {
@@ -484,7 +484,7 @@ public final class RefundIntake {
     }
 
     /** Returns the stored answer or the key conflict, if there is one, and only otherwise the refusal. */
-    private static TransactionResult<AcceptAnswer> refuseUnstored(
+    private static TransactionResult<AcceptAnswer> refuseWithoutStoring(
             DSLContext sql, RefundRequest request, Refused refusal) {
         return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
     }
@@ -496,7 +496,7 @@ public final class RefundIntake {
         }
         Permits permits = admissions.admitAtOnce(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
         if (permits != null) {
-            Transactions.afterCommit(sql, () -> start.accept(Jobs.request(row)));
+            Transactions.afterCommit(sql, () -> startWorkflow.accept(Jobs.request(row)));
             // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
             Transactions.afterRollback(sql, () -> admissions.giveBack(permits));
         }

@@ -35,12 +35,12 @@ final class RequestValidation {
                             + ", which is not configured here (refunds.providers." + payment.getProvider()
                             + "); ask again with the same key when it is");
         }
-        String amount = amountFault(request.amount(), payment.getCapturedMinor(), contract);
+        String amount = amountError(request.amount(), payment.getCapturedMinor(), contract);
         return amount == null ? null : new Refused(RefusalCode.AMOUNT_INVALID, amount);
     }
 
     /** A message that says what is wrong with the amount; null if it is valid. {@code captured} is in minor units. */
-    private static @Nullable String amountFault(Money amount, long captured, ProviderContract contract) {
+    private static @Nullable String amountError(Money amount, long captured, ProviderContract contract) {
         if (amount.minor() <= 0) {
             return "amount_minor must be more than zero, not " + amount.minor();
         }

@@ -40,27 +40,27 @@ public final class Balances {
     public static final Condition IS_APPROVED_SEND =
             REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_WORD).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
 
-    private static final Field<Long> NEWEST_SHOWN = DSL.coalesce(
+    private static final Field<Long> NEWEST_REFUND_SHOWN_TO_APPROVER = DSL.coalesce(
                     DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_SHOWN))
                             .from(REVIEW_RESOLUTIONS)
                             .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))),
                     REFUND_JOBS.NEWEST_CHECKED)
             .as("newest_shown");
 
-    private static final Field<Boolean> TURNED_AWAY = ofSends(
+    private static final Field<Boolean> NO_SEND_EXECUTED = aggregateOfSends(
                     "MIN(COALESCE(outcome, '') IN ('not_sent', 'declined'))", SQLDataType.BOOLEAN)
             .as("turned_away");
-    private static final Field<Boolean> TOOK_TURN =
-            ofSends("COUNT(refunded_minor) > 0", SQLDataType.BOOLEAN).as("took_turn");
-    private static final Field<Instant> LAST_UNANSWERED_AT = ofSends(
+    private static final Field<Boolean> SENT_WITHOUT_KEY =
+            aggregateOfSends("COUNT(refunded_minor) > 0", SQLDataType.BOOLEAN).as("took_turn");
+    private static final Field<Instant> LAST_UNANSWERED_AT = aggregateOfSends(
                     "MAX(IF(COALESCE(outcome, 'unknown') = 'unknown', called_at, NULL))",
                     REFUND_JOBS.CREATED_AT.getDataType())
             .as("last_unanswered_at");
 
     private static final List<Field<?>> REFUND_COLUMNS = List.of(
-            NEWEST_SHOWN,
-            TURNED_AWAY,
-            TOOK_TURN,
+            NEWEST_REFUND_SHOWN_TO_APPROVER,
+            NO_SEND_EXECUTED,
+            SENT_WITHOUT_KEY,
             LAST_UNANSWERED_AT,
             REFUND_JOBS.ID,
             REFUND_JOBS.PAYMENT_ID,
@@ -84,7 +84,7 @@ public final class Balances {
     private Balances() {}
 
     /** A subquery that aggregates over the sends that the selected refund has begun. */
-    private static <T> Field<T> ofSends(String aggregate, DataType<T> type) {
+    private static <T> Field<T> aggregateOfSends(String aggregate, DataType<T> type) {
         return DSL.field(
                 "(SELECT " + aggregate
                         + " FROM refund_attempts WHERE job_id = {0} AND kind = 'send' AND called_at IS NOT NULL)",
@@ -277,9 +277,9 @@ public final class Balances {
     private static PaymentBooks.Refund refund(Record row) {
         return refund(
                 row,
-                row.get(NEWEST_SHOWN),
-                Boolean.TRUE.equals(row.get(TURNED_AWAY)),
-                row.get(TOOK_TURN),
+                row.get(NEWEST_REFUND_SHOWN_TO_APPROVER),
+                Boolean.TRUE.equals(row.get(NO_SEND_EXECUTED)),
+                row.get(SENT_WITHOUT_KEY),
                 row.get(LAST_UNANSWERED_AT));
     }
 

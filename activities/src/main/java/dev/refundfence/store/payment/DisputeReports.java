@@ -48,15 +48,15 @@ public final class DisputeReports {
      * @param earlier the dispute's stored reports
      */
     static boolean save(
-            DSLContext sql, Payment.At at, Dispute dispute, boolean shown, List<DisputeReportsRecord> earlier) {
+            DSLContext sql, Payment.At at, Dispute dispute, boolean fromRead, List<DisputeReportsRecord> earlier) {
         Money amount = dispute.amount();
-        Instant reportedAt = shown ? after(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
+        Instant reportedAt = fromRead ? laterThanAll(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
         var report = new DisputeReportsRecord();
         report.setAmountMinor(amount == null ? null : amount.minor());
         report.setCurrency(amount == null ? null : amount.currency());
         report.setReportedAt(reportedAt);
         report.setClosed(false);
-        if (!shown) {
+        if (!fromRead) {
             report.setEventAt(reportedAt);
         }
         boolean isFirst = find(earlier, dispute.status()) == null;
@@ -77,18 +77,18 @@ public final class DisputeReports {
                 .set(report)
                 .set(DISPUTE_REPORTS.RECEIVED_AT, DatabaseClock.NOW)
                 .where(ofStatus(at, dispute.id(), dispute.status()))
-                .and(shown ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
+                .and(fromRead ? DSL.noCondition() : DISPUTE_REPORTS.REPORTED_AT.lt(reportedAt))
                 .execute();
         return isFirst || renewed == 1;
     }
 
     /** Stores a report that names no payment. Returns the payment's ids from the dispute's other reports; empty if none has any. */
     public static List<String> keep(DSLContext sql, String provider, String account, Dispute dispute) {
-        var nowhere = new Payment.At(provider, account, NO_PAYMENT);
-        save(sql, nowhere, dispute, false, of(sql, nowhere, dispute.id()));
+        var noPayment = new Payment.At(provider, account, NO_PAYMENT);
+        save(sql, noPayment, dispute, false, of(sql, noPayment, dispute.id()));
         List<String> known = paymentIds(sql, provider, account, dispute.id());
         return known.isEmpty()
-                ? List.copyOf(awaited(sql, placed(provider, account, dispute.id()))
+                ? List.copyOf(awaited(sql, withKnownPayment(provider, account, dispute.id()))
                         .intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
                 : known;
     }
@@ -104,11 +104,11 @@ public final class DisputeReports {
     public static List<String> paymentIds(DSLContext sql, String provider, String account, String disputeId) {
         return sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
                 .from(DISPUTE_REPORTS)
-                .where(placed(provider, account, disputeId))
+                .where(withKnownPayment(provider, account, disputeId))
                 .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
     }
 
-    private static Condition placed(String provider, String account, String disputeId) {
+    private static Condition withKnownPayment(String provider, String account, String disputeId) {
         return DSL.and(
                 DISPUTE_REPORTS.PROVIDER.eq(provider),
                 DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account),
@@ -217,7 +217,7 @@ public final class DisputeReports {
     }
 
     /** Now, or just after the newest report if that is later: events are dated by the provider's clock, which may be ahead of ours. */
-    private static Instant after(List<DisputeReportsRecord> reports, Instant now) {
+    private static Instant laterThanAll(List<DisputeReportsRecord> reports, Instant now) {
         return reports.stream()
                 .map(report -> latestTime(report).plus(1, ChronoUnit.MICROS))
                 .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));

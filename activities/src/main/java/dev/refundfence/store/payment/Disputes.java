@@ -52,9 +52,9 @@ public final class Disputes {
      *
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
-    public static boolean store(DSLContext sql, Payment.At at, Dispute dispute, boolean shown) {
+    public static boolean store(DSLContext sql, Payment.At at, Dispute dispute, boolean fromRead) {
         List<DisputeReportsRecord> earlier = DisputeReports.of(sql, at, dispute.id());
-        boolean isSaved = DisputeReports.save(sql, at, dispute, shown, earlier);
+        boolean isSaved = DisputeReports.save(sql, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
         LockedPayment payment = LockedPayment.lock(sql, at);
         // Only the newest loss is kept, so a later registration could not see that two amounts were reported.
@@ -62,12 +62,12 @@ public final class Disputes {
             PaymentReads.requestOnceRegistered(sql, at);
         }
         if (!isSaved) {
-            return payment != null && dispute.status() == Status.LOST && applyOldLoss(payment, dispute, earlier);
+            return payment != null && dispute.status() == Status.LOST && applyLateLossEvent(payment, dispute, earlier);
         }
         if (payment == null) {
-            takeOffWrongPayment(sql, at, dispute);
+            moveOutflowOffWrongPayment(sql, at, dispute);
         } else {
-            apply(payment, dispute, earlier, shown);
+            applyNewReport(payment, dispute, earlier, fromRead);
         }
         return payment != null;
     }
@@ -84,7 +84,7 @@ public final class Disputes {
      * Applies the webhook of a loss for which a newer report is stored, as when a read showed the loss first. The webhook may still be
      * news: another amount causes a read, and a new event date may be a second loss, which counts even if operators dismissed the first.
      */
-    private static boolean applyOldLoss(LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
+    private static boolean applyLateLossEvent(LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
         boolean isNewEvent = event.reportedAt() != null
                 && 1
                         == payment.sql
@@ -96,7 +96,7 @@ public final class Disputes {
                                         .isNull()
                                         .or(DISPUTE_REPORTS.EVENT_AT.lt(event.reportedAt())))
                                 .execute();
-        boolean booked = is(deciding(reports), Status.LOST) && book(payment, reports, isNewEvent);
+        boolean booked = is(deciding(reports), Status.LOST) && updateOutflow(payment, reports, isNewEvent);
         if (isLossOfAnotherAmount(event, reports)) {
             PaymentReads.request(payment);
         }
@@ -151,7 +151,7 @@ public final class Disputes {
                 .set(DISPUTE_REPORTS.CLOSED, true)
                 .where(DisputeReports.ofStatus(payment.at(), disputeId, Status.OPEN))
                 .execute();
-        updateOpen(payment);
+        updateDisputeOpen(payment);
     }
 
     /** Applies a settlement file's chargeback line. If the provider has named another payment for that dispute, the provider wins. */
@@ -160,7 +160,7 @@ public final class Disputes {
                 DisputeReports.paymentIds(sql, origin.provider(), origin.account(), line.providerRefundId()).stream()
                         .limit(2)
                         .toList();
-        if (ids.isEmpty() || !differ(ids, line.providerPaymentIds())) {
+        if (ids.isEmpty() || !nameDifferentPayments(ids, line.providerPaymentIds())) {
             outflow.learn(line, origin, null);
             return;
         }
@@ -170,7 +170,7 @@ public final class Disputes {
     }
 
     /** A payment has at most two provider ids. A line also differs if it has one of the two, together with a third id. */
-    private static boolean differ(List<String> providers, List<String> lines) {
+    private static boolean nameDifferentPayments(List<String> providers, List<String> lines) {
         return Collections.disjoint(providers, lines) || (providers.size() == 2 && !providers.containsAll(lines));
     }
 
@@ -203,13 +203,13 @@ public final class Disputes {
     }
 
     /** Moves the dispute's unproven outflow off the payment that a settlement file named, if the provider names another payment. */
-    private static void takeOffWrongPayment(DSLContext sql, Payment.At at, Dispute dispute) {
+    private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.At at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
                 Outflows.is(at.provider(), at.account(), Outflow.Kind.DISPUTE, dispute.id()),
                 OUTFLOWS.PROVEN.isNull());
         List<String> named = row == null ? List.of() : Outflows.paymentIds(row);
-        if (!named.isEmpty() && differ(dispute.providerPaymentIds(), named)) {
+        if (!named.isEmpty() && nameDifferentPayments(dispute.providerPaymentIds(), named)) {
             var origin = new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, dispute.id());
             outflow.learn(
@@ -225,32 +225,32 @@ public final class Disputes {
     }
 
     /** Updates the payment after a new report was saved. {@code earlier}: the dispute's reports before that one. */
-    private static void apply(
-            LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean shown) {
+    private static void applyNewReport(
+            LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean fromRead) {
         List<DisputeReportsRecord> reports = DisputeReports.of(payment.sql, payment.at(), dispute.id());
         Status status = standing(reports);
         boolean changed = earlier.isEmpty() || standing(earlier) != status;
 
-        updateOpen(payment);
+        updateDisputeOpen(payment);
 
         boolean moved = false;
         if (is(deciding(reports), dispute.status())) {
             // Operators may have confirmed a loss although the provider reported a win. So a read that shows a win is
             // news even if the stored status is "won" already.
-            boolean isNews = dispute.status() != Status.OPEN && (changed || !shown || status == Status.WON);
-            moved = book(payment, reports, isNews);
+            boolean isNews = dispute.status() != Status.OPEN && (changed || !fromRead || status == Status.WON);
+            moved = updateOutflow(payment, reports, isNews);
         }
-        boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !shown));
+        boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
             Cases.reopen(payment.sql, payment.row);
             Outflows.doubtCallersLosses(payment);
         }
         // A changed result is checked by a read, because the order of reports is uncertain: events and reads are dated
         // by different clocks, and a slow read can be older than an event that came meanwhile.
-        boolean overturns = (changed || moved) && !earlier.isEmpty() && (shown || !is(deciding(earlier), Status.OPEN));
+        boolean overturns = (changed || moved) && !earlier.isEmpty() && (fromRead || !is(deciding(earlier), Status.OPEN));
         // A win that frees money is checked too: it may be older than a second chargeback in a settlement file.
         boolean freesMoney = moved && status == Status.WON;
-        if (status != dispute.status() || overturns || freesMoney || (!shown && DisputeReports.isUnclear(reports))) {
+        if (status != dispute.status() || overturns || freesMoney || (!fromRead && DisputeReports.isUnclear(reports))) {
             PaymentReads.request(payment);
         }
     }
@@ -273,9 +273,9 @@ public final class Disputes {
                 .values();
         if (!disputes.isEmpty()) {
             LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(sql, at));
-            updateOpen(payment);
+            updateDisputeOpen(payment);
             for (List<DisputeReportsRecord> reports : disputes) {
-                boolean freesMoney = book(payment, reports, false) && is(deciding(reports), Status.WON);
+                boolean freesMoney = updateOutflow(payment, reports, false) && is(deciding(reports), Status.WON);
                 boolean overturns = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
                 // An uncertain result stops sends until the payment is read. Any other result is read in the
                 // background.
@@ -289,7 +289,7 @@ public final class Disputes {
         return !disputes.isEmpty();
     }
 
-    private static void updateOpen(LockedPayment payment) {
+    private static void updateDisputeOpen(LockedPayment payment) {
         payment.row.setDisputeOpen(
                 !DisputeReports.open(payment.sql, payment.row).isEmpty());
     }
@@ -301,7 +301,7 @@ public final class Disputes {
      * @param isNews whether a result has just been reported. A loss then overrides any decision of operators about the outflow, and a win
      *     overrides a decision that is older than the win
      */
-    private static boolean book(LockedPayment locked, List<DisputeReportsRecord> reports, boolean isNews) {
+    private static boolean updateOutflow(LockedPayment locked, List<DisputeReportsRecord> reports, boolean isNews) {
         DSLContext sql = locked.sql;
         PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = deciding(reports);

@@ -33,7 +33,7 @@ public final class LockedOutflow {
     private final Instant now;
     private final OutflowsRecord before;
 
-    private boolean hinted;
+    private boolean needsNewLookUp;
 
     private LockedOutflow(DSLContext sql, ResultSet selected) throws SQLException {
         this.sql = sql;
@@ -135,11 +135,11 @@ public final class LockedOutflow {
      * @param job the locked refund that the report names; null if it names none
      * @return false if the provider has proven before that this outflow pays another refund; the report then only causes a look-up
      */
-    public boolean learn(ReportedRefund told, Origin origin, @Nullable RefundJobsRecord job) {
+    public boolean learn(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
         OutflowStatus status = outflow().status();
         boolean refutable = origin.source().isRefutable();
-        wasMadeBy(told.madeBy());
-        if (job != null && paysAnother(job) && status.proven() != null && !row.getAssigned()) {
+        keepEarliestCreationTime(report.madeBy());
+        if (job != null && paysAnotherRefund(job) && status.proven() != null && !row.getAssigned()) {
             hint(status.hinted(Status.UNKNOWN, refutable, true, now));
             return false;
         }
@@ -148,26 +148,26 @@ public final class LockedOutflow {
         boolean mayBeMisplaced =
                 status.proven() == null && (refutable || outflow().source().isRefutable());
         List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
-        if (origin.grade() == Origin.Grade.HINT || told.status() == Status.UNKNOWN) {
+        if (origin.grade() == Origin.Grade.HINT || report.status() == Status.UNKNOWN) {
             Money stored = outflow().amount();
             if (status.proven() == null) {
-                add(told, origin, job);
+                applyHintDetails(report, origin, job);
                 PaymentReads.requestIfPassedOver(sql, row, namedBefore);
-                PaymentReads.requestIfPassedOver(sql, row, refutable ? told.providerPaymentIds() : List.of());
+                PaymentReads.requestIfPassedOver(sql, row, refutable ? report.providerPaymentIds() : List.of());
             }
             // If the hint changes the payment or the amount that operators decided on, its "succeeded" does not confirm
             // their decision. It is stored as "unknown", which causes a look-up.
-            boolean differs = !paymentOf(before).equals(paymentOf(row))
+            boolean differs = !paymentKey(before).equals(paymentKey(row))
                     || !Objects.equals(stored, outflow().amount());
             Status says =
-                    status.overruled() && differs && told.status() == Status.SUCCEEDED ? Status.UNKNOWN : told.status();
+                    status.overruled() && differs && report.status() == Status.SUCCEEDED ? Status.UNKNOWN : report.status();
             hint(status.hinted(says, refutable, origin.failureIsFinal(), now));
             return true;
         }
-        place(told.providerPaymentIds(), job, true);
+        linkToPayment(report.providerPaymentIds(), job, true);
         PaymentReads.requestIfPassedOver(sql, row, namedBefore);
-        if (told.amount() != null) {
-            setAmount(told.amount());
+        if (report.amount() != null) {
+            setAmount(report.amount());
         }
         // A webhook of a success makes a refund count again that operators have dismissed. That must also hold where
         // webhooks are proofs, although a repeated proof alone would leave the dismissal standing.
@@ -175,17 +175,17 @@ public final class LockedOutflow {
                 && outflow().kind() == Outflow.Kind.REFUND
                 && status.overruled()
                 && status.proven() == Status.SUCCEEDED
-                && told.status() == Status.SUCCEEDED) {
+                && report.status() == Status.SUCCEEDED) {
             status = status.hinted(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
         }
-        set(status.proven(told.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
+        set(status.proven(report.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
         // The reply to our call may be older than the stored proof. If one says "pending" and the other "succeeded",
         // only a new look-up tells which is current.
         boolean mayBeSlow = origin.source() == Outflow.Source.SEND
                 || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.CURRENT);
-        boolean disagree = told.status() == Status.SUCCEEDED
+        boolean disagree = report.status() == Status.SUCCEEDED
                 ? status.proven() == Status.PENDING
-                : told.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.doubt() == null;
+                : report.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.doubt() == null;
         if (mayBeSlow && disagree) {
             askAgain(origin);
         }
@@ -202,34 +202,34 @@ public final class LockedOutflow {
      * replaces what a settlement file or an operator said: for example, a file has 30.00 and the webhook 25.00, so 25.00 count. A file's
      * hint changes nothing that two operators have decided, and sets no amount that the provider has left unknown.
      */
-    private void add(ReportedRefund told, Origin origin, @Nullable RefundJobsRecord job) {
+    private void applyHintDetails(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
         boolean fromProvider = !origin.source().isRefutable();
-        boolean onlyPeople = outflow().source().isRefutable() && !row.getOverruled();
-        boolean names = job != null || !told.providerPaymentIds().isEmpty();
-        boolean corrects = fromProvider && onlyPeople && names;
+        boolean onlyFromFileOrOperator = outflow().source().isRefutable() && !row.getOverruled();
+        boolean namesPayment = job != null || !report.providerPaymentIds().isEmpty();
+        boolean corrects = fromProvider && onlyFromFileOrOperator && namesPayment;
         // A report that names only one of our refunds does not move an outflow that the provider put on another
         // payment.
         boolean staysPlaced = job != null
-                && told.providerPaymentIds().isEmpty()
-                && !onlyPeople
+                && report.providerPaymentIds().isEmpty()
+                && !onlyFromFileOrOperator
                 && row.getScope() != null
-                && !paymentOf(row).equals(List.of(job.getScope(), job.getPaymentId()));
+                && !paymentKey(row).equals(List.of(job.getScope(), job.getPaymentId()));
         // A line with only one of the two known payment ids must not erase the other, which may be registered later.
         boolean addsNoId = job == null
                 && row.getScope() == null
-                && Outflows.paymentIds(row).containsAll(told.providerPaymentIds());
-        boolean mayPlace = fromProvider ? providerMayPlace(told) : !addsNoId && fileMayPlace(told, onlyPeople);
-        if (names && !staysPlaced && mayPlace) {
+                && Outflows.paymentIds(row).containsAll(report.providerPaymentIds());
+        boolean mayPlace = fromProvider ? providerMaySetPayment(report) : !addsNoId && fileMaySetPayment(report, onlyFromFileOrOperator);
+        if (namesPayment && !staysPlaced && mayPlace) {
             boolean idsDecide = fromProvider
                     && job != null
-                    && Outflows.namesAnotherPayment(sql, row, told, job.getScope(), job.getPaymentId());
-            place(told.providerPaymentIds(), job, idsDecide);
+                    && Outflows.namesAnotherPayment(sql, row, report, job.getScope(), job.getPaymentId());
+            linkToPayment(report.providerPaymentIds(), job, idsDecide);
         }
         boolean correctsOperators = fromProvider && row.getOverruled();
-        corrects |= correctsOperators && !paymentOf(before).equals(paymentOf(row));
+        corrects |= correctsOperators && !paymentKey(before).equals(paymentKey(row));
         Money stored = outflow().amount();
-        Money amount = told.amount();
-        boolean mayChange = fromProvider || onlyPeople || (stored != null && !row.getOverruled());
+        Money amount = report.amount();
+        boolean mayChange = fromProvider || onlyFromFileOrOperator || (stored != null && !row.getOverruled());
         if (amount != null
                 && mayChange
                 && (stored == null
@@ -247,20 +247,20 @@ public final class LockedOutflow {
      * Whether the provider's hint may set the payment. An outflow that operators have confirmed moves only to another registered payment:
      * they may have booked the id of that payment's refund, which must stop that payment's sends.
      */
-    private boolean providerMayPlace(ReportedRefund told) {
+    private boolean providerMaySetPayment(ReportedRefund report) {
         return !row.getOverruled()
                 || !outflow().counts()
                 || (row.getScope() != null
-                        && Outflows.namesAnotherPayment(sql, row, told, row.getScope(), row.getPaymentId()));
+                        && Outflows.namesAnotherPayment(sql, row, report, row.getScope(), row.getPaymentId()));
     }
 
     /**
      * Whether a settlement line may set the payment. It never moves a counting outflow off a registered payment, and the line of a failed
      * refund does not move one off an unregistered payment either.
      */
-    private boolean fileMayPlace(ReportedRefund told, boolean onlyPeople) {
+    private boolean fileMaySetPayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
         boolean mayMove =
-                onlyPeople && (!outflow().counts() || (row.getScope() == null && told.status() != Status.FAILED));
+                onlyFromFileOrOperator && (!outflow().counts() || (row.getScope() == null && report.status() != Status.FAILED));
         return mayMove
                 || (!row.getOverruled()
                         && row.getScope() == null
@@ -268,7 +268,7 @@ public final class LockedOutflow {
     }
 
     /** Links the outflow to {@code job}, or else to the payment with these ids. If they disagree, {@code idsDecide} prefers the ids. */
-    private void place(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean idsDecide) {
+    private void linkToPayment(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean idsDecide) {
         boolean onItsPayment = job != null
                 && (!idsDecide
                         || paymentIds.isEmpty()
@@ -291,7 +291,7 @@ public final class LockedOutflow {
                     LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
             belongTo(named.isEmpty() ? null : named.getFirst().row);
             if (!Outflows.isLinkTrusted(before)) {
-                payNone();
+                unlinkFromRefund();
             }
         }
     }
@@ -302,7 +302,7 @@ public final class LockedOutflow {
                 && payment.getScope().equals(row.getScope())
                 && payment.getPaymentId().equals(row.getPaymentId());
         if (!same) {
-            payNone();
+            unlinkFromRefund();
             row.setScope(payment == null ? null : payment.getScope());
             row.setPaymentId(payment == null ? null : payment.getPaymentId());
         }
@@ -334,19 +334,19 @@ public final class LockedOutflow {
 
     /** Records that this outflow is the money of that refund, which must be locked. */
     public void pay(RefundJobsRecord job) {
-        if (paysAnother(job)) {
-            payNone();
+        if (paysAnotherRefund(job)) {
+            unlinkFromRefund();
         }
         row.setJobId(job.getId());
         row.setScope(job.getScope());
         row.setPaymentId(job.getPaymentId());
     }
 
-    private boolean paysAnother(RefundJobsRecord job) {
+    private boolean paysAnotherRefund(RefundJobsRecord job) {
         return row.getJobId() != null && !row.getJobId().equals(job.getId());
     }
 
-    private void payNone() {
+    private void unlinkFromRefund() {
         row.setJobId(null);
         row.setAssigned(false);
         row.setBookedAt(null);
@@ -368,14 +368,14 @@ public final class LockedOutflow {
 
     /** Sets the status that results from a hint. If the hint contradicts our records, {@link #save} makes a look-up due. */
     public void hint(OutflowStatus status) {
-        hinted |= status.isInDoubt();
+        needsNewLookUp |= status.isInDoubt();
         set(status);
     }
 
     /** Makes the outflow be looked up periodically from now on, even after a proof. */
     public void watch() {
         row.setWatched(true);
-        hinted |= row.getNextLookUpAt() == null;
+        needsNewLookUp |= row.getNextLookUpAt() == null;
     }
 
     public void set(OutflowStatus status) {
@@ -384,7 +384,7 @@ public final class LockedOutflow {
 
     /** Ends a look-up. The next one is due after {@code wait} if one is needed; null for none. */
     public void lookUpAgainAfter(@Nullable Duration wait) {
-        hinted = false;
+        needsNewLookUp = false;
 
         row.setNextLookUpAt(wait == null ? null : now.plus(wait));
     }
@@ -411,18 +411,18 @@ public final class LockedOutflow {
         Outflow was = Outflows.of(before);
         // An outflow may begin to count long after we first heard of it, so keep the earliest time at which it existed.
         if (was.kind() == Outflow.Kind.REFUND) {
-            wasMadeBy(before.getHintedAt());
-            wasMadeBy(was.countedAt() == null ? Outflows.unexplainedSince(sql, row) : was.countedAt());
+            keepEarliestCreationTime(before.getHintedAt());
+            keepEarliestCreationTime(was.countedAt() == null ? Outflows.unexplainedSince(sql, row) : was.countedAt());
         } else if (was.kind() == Outflow.Kind.TRANSFER) {
-            wasMadeBy(was.countedAt());
+            keepEarliestCreationTime(was.countedAt());
         }
         Outflow is = outflow();
-        boolean moved = !paymentOf(before).equals(paymentOf(row));
+        boolean moved = !paymentKey(before).equals(paymentKey(row));
         boolean changed = moved
                 || !was.facts().equals(is.facts())
                 || was.isReversedButInDoubt() != is.isReversedButInDoubt()
                 || was.status().isOverdue() != is.status().isOverdue()
-                || (isEarlier(was, is)
+                || (isDatedEarlier(was, is)
                         && (row.getBookedAt() == null
                                 || !Objects.requireNonNull(payment()).row.getPlain()))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
@@ -448,22 +448,22 @@ public final class LockedOutflow {
         boolean wasIdle = before.getNextLookUpAt() == null && !was.status().isOverdue();
         if (!is.needsLookUp() || !mayBeOurs()) {
             row.setNextLookUpAt(null);
-        } else if (hinted || moved || (wasIdle && (changed || !was.needsLookUp()))) {
+        } else if (needsNewLookUp || moved || (wasIdle && (changed || !was.needsLookUp()))) {
             row.setNextLookUpAt(now);
         }
         // Raising attempt discards the result of a look-up that is under way, which may be older than this change.
-        if (changed || hinted) {
+        if (changed || needsNewLookUp) {
             row.setAttempt(row.getAttempt() + 1);
         }
         if (!row.equals(before)) {
-            tellPayments(changed, moved);
+            updatePayments(changed, moved);
             row.update();
         }
         OutsideEvents.publish(sql, before, row, moved, now);
         return changed;
     }
 
-    private void tellPayments(boolean changed, boolean moved) {
+    private void updatePayments(boolean changed, boolean moved) {
         LockedPayment left = lockPayment(sql, before);
         if (left != null && moved) {
             left.recount();
@@ -482,12 +482,12 @@ public final class LockedOutflow {
         }
     }
 
-    private static boolean isEarlier(Outflow was, Outflow is) {
+    private static boolean isDatedEarlier(Outflow was, Outflow is) {
         Instant madeBy = is.madeBy();
         return madeBy != null && is.isConfirmed() && !was.leftBefore(madeBy.plusNanos(1));
     }
 
-    private void wasMadeBy(@Nullable Instant time) {
+    private void keepEarliestCreationTime(@Nullable Instant time) {
         if (time != null && time.isBefore(Objects.requireNonNullElse(row.getMadeBy(), now))) {
             row.setMadeBy(time);
         }
@@ -508,7 +508,7 @@ public final class LockedOutflow {
         return lockPayment(sql, row);
     }
 
-    private static List<String> paymentOf(OutflowsRecord row) {
+    private static List<String> paymentKey(OutflowsRecord row) {
         return row.getScope() == null ? List.of() : List.of(row.getScope(), row.getPaymentId());
     }
 }

@@ -44,7 +44,7 @@ public final class LockedPayment {
     public static final String COLUMNS = PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6)";
 
     // MySQL's error for NOWAIT. MariaDB reports a lock-wait time-out.
-    private static final Set<Integer> BUSY = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
+    private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
 
     public final DSLContext sql;
 
@@ -151,7 +151,7 @@ public final class LockedPayment {
                     row -> of(sql, row),
                     values.toArray());
         } catch (DataAccessException e) {
-            if (mayWait || !BUSY.contains(Transactions.errorCode(e))) {
+            if (mayWait || !LOCK_BUSY_ERRORS.contains(Transactions.errorCode(e))) {
                 throw e;
             }
             // All payments of one transaction belong to the same provider account.
@@ -187,7 +187,7 @@ public final class LockedPayment {
                 .set(row)
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
-        return adoptReports(sql, payment.at())
+        return applyEarlierReports(sql, payment.at())
                 ? lockExisting(sql, row.getScope(), row.getPaymentId()).stored()
                 : new StoredPayment(payment, 0, 0, 0, 0, false);
     }
@@ -199,15 +199,15 @@ public final class LockedPayment {
         List<PaymentsRecord> rows = payments.stream().map(Balances::newRow).toList();
         rows.forEach(row -> row.setCreatedAt(now));
         PlainSql.insertAll(sql, rows);
-        Set<String> reported = reported(sql, payments.stream().map(Payment::at).toList());
+        Set<String> reported = idsWithEarlierReports(sql, payments.stream().map(Payment::at).toList());
         payments.stream()
                 .map(Payment::at)
                 .filter(at -> reported.contains(at.providerPaymentId()))
-                .forEach(at -> adoptReports(sql, at));
+                .forEach(at -> applyEarlierReports(sql, at));
     }
 
-    /** The provider ids for which {@link #adoptReports} may find something. FOR UPDATE waits for reports that are being stored. */
-    private static Set<String> reported(DSLContext sql, List<Payment.At> payments) {
+    /** The provider ids for which {@link #applyEarlierReports} may find something. FOR UPDATE waits for reports that are being stored. */
+    private static Set<String> idsWithEarlierReports(DSLContext sql, List<Payment.At> payments) {
         Payment.At account = payments.getFirst();
         Object[] ids = payments.stream().map(Payment.At::providerPaymentId).toArray();
         Object[] accountAndIds = Stream.concat(Stream.of(account.provider(), account.account()), Stream.of(ids))
@@ -232,7 +232,7 @@ public final class LockedPayment {
     }
 
     /** Applies what was reported about this provider id before it was registered. Returns whether there was anything. */
-    private static boolean adoptReports(DSLContext sql, Payment.At at) {
+    private static boolean applyEarlierReports(DSLContext sql, Payment.At at) {
         boolean any = Outflows.adopt(sql, at);
         any |= PaymentReads.adopt(sql, at);
         any |= Disputes.applyEarlier(sql, at);
@@ -270,7 +270,7 @@ public final class LockedPayment {
         recount();
         write();
         if (moves) {
-            adoptReports(sql, payment.at());
+            applyEarlierReports(sql, payment.at());
         }
     }
 
@@ -291,31 +291,31 @@ public final class LockedPayment {
 
     /** The payment's current books. For a {@linkplain PaymentBooks#isPlain plain} payment they have most refunds only as a sum. */
     public PaymentBooks books() {
-        return books == null ? load(null) : books;
+        return books == null ? loadBooks(null) : books;
     }
 
     /** As {@link #books()}, but this refund is listed individually. */
     public PaymentBooks books(long refundId) {
-        return books == null || books.find(refundId) == null ? load(refundId) : books;
+        return books == null || books.find(refundId) == null ? loadBooks(refundId) : books;
     }
 
     /** As {@link #books()}, but every refund is listed individually. */
     public PaymentBooks allBooks() {
-        return isSummed() ? Balances.books(sql, row) : books();
+        return canUseSummedBooks() ? Balances.books(sql, row) : books();
     }
 
-    private PaymentBooks load(@Nullable Long refundId) {
-        books = isSummed() ? Balances.summedBooks(sql, row, refundId) : Balances.books(sql, row);
+    private PaymentBooks loadBooks(@Nullable Long refundId) {
+        books = canUseSummedBooks() ? Balances.summedBooks(sql, row, refundId) : Balances.books(sql, row);
         return books;
     }
 
-    private boolean isSummed() {
+    private boolean canUseSummedBooks() {
         return row.getPlain() && !needsRecount;
     }
 
     /** Saves the queries of {@link #books} when the query that locked a refund has shown that the books need no other row. */
     public void hasOnly(PaymentBooks.Refund stored) {
-        if (books == null && isSummed()) {
+        if (books == null && canUseSummedBooks()) {
             books = Balances.summedBooks(row, List.of(stored), List.of());
         }
     }
@@ -331,7 +331,7 @@ public final class LockedPayment {
      * may have to be read as they were.
      */
     public void change(long refundId, UnaryOperator<PaymentBooks> change) {
-        PaymentBooks after = isSummed() ? change.apply(books(refundId)) : null;
+        PaymentBooks after = canUseSummedBooks() ? change.apply(books(refundId)) : null;
         if (after != null && after.isPlain()) {
             books = after;
             Balances.set(row, after);
@@ -366,11 +366,11 @@ public final class LockedPayment {
             if (!payment.row.getPlain() || !books.cases().isEmpty()) {
                 Cases.store(sql, payment.row, books.cases());
             }
-            payment.counted(books);
+            payment.applyRecount(books);
         }
     }
 
-    private void counted(PaymentBooks all) {
+    private void applyRecount(PaymentBooks all) {
         Balances.set(row, all);
         needsRecount = false;
         books = row.getPlain() ? null : all;
@@ -381,7 +381,7 @@ public final class LockedPayment {
         if (needsRecount) {
             PaymentBooks all = books();
             Cases.store(sql, row, all.cases());
-            counted(all);
+            applyRecount(all);
         }
         PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {

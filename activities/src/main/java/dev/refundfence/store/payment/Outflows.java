@@ -66,12 +66,12 @@ public final class Outflows {
             DSLContext sql, String provider, String account, Instant since) {
         // Two statements, so that each reads one range of the index.
         return Stream.of(OUTFLOWS.ASSIGNED.eq(false).and(OUTFLOWS.JOB_ID.isNull()), OUTFLOWS.ASSIGNED.eq(true))
-                .flatMap(outside -> Stream.ofNullable(newest(sql, provider, account, outside, since)))
+                .flatMap(outside -> Stream.ofNullable(newestConfirmedRefund(sql, provider, account, outside, since)))
                 .max(Comparator.comparing(OutflowsRecord::getConfirmedAt))
                 .orElse(null);
     }
 
-    private static @Nullable OutflowsRecord newest(
+    private static @Nullable OutflowsRecord newestConfirmedRefund(
             DSLContext sql, String provider, String account, Condition which, Instant since) {
         return sql.select(OUTFLOWS.fields())
                 .from(OUTFLOWS.forceIndex("ix_outflows_outside"))
@@ -205,7 +205,7 @@ public final class Outflows {
         Money total = hint.refunded();
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
-            if (isEcho(locked, total.minor())) {
+            if (isKnownTotal(locked, total.minor())) {
                 return false;
             }
             unexplained =
@@ -218,7 +218,7 @@ public final class Outflows {
             return true;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
-        count(locked, hint.disputeId() == null ? origin : origin.as(Outflow.Source.BANK), reference, unexplained);
+        countUnexplained(locked, hint.disputeId() == null ? origin : origin.as(Outflow.Source.BANK), reference, unexplained);
         return true;
     }
 
@@ -226,7 +226,7 @@ public final class Outflows {
      * Whether a refunded total only repeats refunds that the provider has confirmed. For example, 500 refunds of one payment cause 500
      * webhooks, most with an outdated total. An outdated total schedules a background read, but must not stop the payment's other sends.
      */
-    private static boolean isEcho(LockedPayment locked, long totalMinor) {
+    private static boolean isKnownTotal(LockedPayment locked, long totalMinor) {
         PaymentsRecord payment = locked.row;
         if (totalMinor == 0) {
             return false;
@@ -269,8 +269,8 @@ public final class Outflows {
         String id = event.providerPaymentId();
         String reference = Outflow.unexplainedReference(id, event.eventType());
         LockedPayment payment = LockedPayment.lock(sql, new Payment.At(origin.provider(), origin.account(), id));
-        if (payment != null && !isOnlyTheRest(event.amount(), payment.row)) {
-            count(payment, origin, reference, null);
+        if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
+            countUnexplained(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
             LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
             orphan.learn(new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
@@ -293,13 +293,13 @@ public final class Outflows {
      * Whether the event is only about the part of an authorisation that was not captured. For example, a shop authorises 100.00, and
      * captures and registers 60.00. The event that releases the rest names 40.00 or 100.00, and must not stop refunds of the 60.00.
      */
-    private static boolean isOnlyTheRest(@Nullable Money uncollected, PaymentsRecord payment) {
+    private static boolean isUncapturedRemainder(@Nullable Money uncollected, PaymentsRecord payment) {
         return uncollected != null
                 && uncollected.currency().equals(payment.getCurrency())
                 && uncollected.minor() != payment.getCapturedMinor();
     }
 
-    private static void count(LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
+    private static void countUnexplained(LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
         outflow.belongTo(payment.row);
@@ -334,7 +334,7 @@ public final class Outflows {
             LockedPayment locked = Objects.requireNonNull(LockedPayment.lock(sql, at));
             PaymentsRecord payment = locked.row;
             boolean isUncollected = outflow.outflow().source() == Outflow.Source.UNCOLLECTED;
-            if (isUncollected && isOnlyTheRest(outflow.outflow().amount(), payment)) {
+            if (isUncollected && isUncapturedRemainder(outflow.outflow().amount(), payment)) {
                 continue;
             }
             outflow.belongTo(payment);

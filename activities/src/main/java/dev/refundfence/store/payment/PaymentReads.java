@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The static methods run in the current transaction. The others are thread-safe, also across processes.
  */
 public final class PaymentReads {
-    private static final Duration WHILE_DISPUTED = Duration.ofHours(6);
+    private static final Duration DISPUTE_POLL_INTERVAL = Duration.ofHours(6);
 
     private final Transactions transactions;
     private final Duration lease;
@@ -107,7 +107,7 @@ public final class PaymentReads {
     static void pollWhileDisputed(LockedPayment payment) {
         PaymentsRecord row = payment.row;
         if (row.getReadDueAt() == null && row.getDisputeOpen()) {
-            row.setReadDueAt(payment.lockedAt.plus(WHILE_DISPUTED));
+            row.setReadDueAt(payment.lockedAt.plus(DISPUTE_POLL_INTERVAL));
         }
     }
 
@@ -182,7 +182,7 @@ public final class PaymentReads {
             }
             // If the due time has changed since our claim, a newer report or claim has set it, and it stays.
             if (claim.leaseUntil().equals(payment.row.getReadDueAt())) {
-                Duration pause = pause(payment, requestedAt, read, contract, now);
+                Duration pause = delayUntilNextRead(payment, requestedAt, read, contract, now);
                 payment.row.setReadDueAt(pause == null ? null : now.plus(pause));
             }
             return true;
@@ -197,7 +197,7 @@ public final class PaymentReads {
     }
 
     /** The time until the next read; null if none is needed. {@code requestedAt} is null if there is no open read request. */
-    private static @Nullable Duration pause(
+    private static @Nullable Duration delayUntilNextRead(
             LockedPayment payment,
             @Nullable Instant requestedAt,
             PaymentRead read,

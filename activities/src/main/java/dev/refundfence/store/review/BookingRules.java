@@ -25,7 +25,7 @@ record BookingRules(Situation situation) {
      * is within the four-eyes threshold.
      */
     boolean needsTwo(Details details, Staff staff) {
-        OutflowsRecord row = booked(details);
+        OutflowsRecord row = namedOutflow(details);
         Money moved = details.moved(situation.ordered());
         return row == null
                 || !situation.row().getId().equals(row.getJobId())
@@ -80,7 +80,7 @@ record BookingRules(Situation situation) {
 
     @Nullable
     Refused refusal(Details details) {
-        OutflowsRecord row = booked(details);
+        OutflowsRecord row = namedOutflow(details);
         if (situation.refund().state().isClosed()
                 && (row == null || !situation.row().getId().equals(row.getJobId()))) {
             return new Refused(
@@ -135,7 +135,7 @@ record BookingRules(Situation situation) {
                                 || situation.ordered().equals(outflow.amount())));
     }
 
-    private @Nullable OutflowsRecord booked(Details details) {
+    private @Nullable OutflowsRecord namedOutflow(Details details) {
         String id = details.providerRefundId();
         return id == null
                 ? null

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 record OpenSends(RefundHistory history, ProviderContract contract) {
 
-    private static final Refused UNADOPTED = new Refused(
+    private static final Refused DATABASE_NOT_ADOPTED = new Refused(
             Obstacle.LOOK_UP_FIRST,
             "the database may have lost a send: once it is resumed with --new-database, use look_up_again first");
 
     /** For a decision that ends the refund as not paid by the provider, after which it is no longer looked up. */
     @Nullable
     Refused beforeEnd() {
-        Refused refused = inFlight();
-        return refused == null ? unasked() : refused;
+        Refused refused = refusalWhileInFlight();
+        return refused == null ? refusalUntilLookedUp() : refused;
     }
 
     /** For booking the refund as a provider's refund that is not the result of our own send, which might then pay a second time. */
@@ -39,12 +39,12 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
     /** For dismissing the refund's outflow. Some providers execute a failed refund again when an unanswered send arrives late. */
     @Nullable
     Refused beforeDismissal() {
-        return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty() ? null : inFlight();
+        return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty() ? null : refusalWhileInFlight();
     }
 
     @Nullable
     Refused beforeResend() {
-        Refused refused = inFlight();
+        Refused refused = refusalWhileInFlight();
         return refused == null && isKeyTooOld()
                 ? new Refused(
                         Obstacle.KEY_TOO_OLD,
@@ -56,14 +56,14 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
     boolean isProviderSilent() {
         return contract.lookup().findsWithoutId()
                 ? facts().lastUnansweredSendAt()
-                        .filter(sent -> !facts().isAnsweredSince(arrivesBy(sent)))
+                        .filter(sent -> !facts().isAnsweredSince(latestArrival(sent)))
                         .isPresent()
                 : facts().doubt() != null;
     }
 
-    private @Nullable Refused inFlight() {
+    private @Nullable Refused refusalWhileInFlight() {
         if (facts().trust().check() == Check.FAILED) {
-            return UNADOPTED;
+            return DATABASE_NOT_ADOPTED;
         }
         if (facts().trust().check() == Check.RESTARTED) {
             return new Refused(
@@ -71,8 +71,8 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
                     "the database has just restarted, and is checked for lost sends; decide in a minute");
         }
         Duration untilArrived = DatabaseClock.between(
-                history.now(), facts().lastSendBegunAt().map(this::arrivesBy).orElse(null));
-        return untilArrived.isPositive() && !isEverySendDeclined() && !waitsAfterFailure()
+                history.now(), facts().lastSendBegunAt().map(this::latestArrival).orElse(null));
+        return untilArrived.isPositive() && !isEverySendDeclined() && !isInReviewAfterFailure()
                 ? new Refused(
                         Obstacle.TOO_EARLY,
                         "a send may still be carried out; decide in " + OperatorText.time(untilArrived),
@@ -81,11 +81,11 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
     }
 
     // Demands a look-up after the last send. This applies only in review, because look_up_again is offered only there.
-    private @Nullable Refused unasked() {
+    private @Nullable Refused refusalUntilLookedUp() {
         return isInReview()
                         && contract.lookup().findsWithoutId()
                         && !history.isAccountGone()
-                        && facts().lacksLookUp(this::arrivesBy)
+                        && facts().lacksLookUp(this::latestArrival)
                 ? new Refused(
                         Obstacle.LOOK_UP_FIRST,
                         "a send may have been carried out after the last look-up: use look_up_again first")
@@ -99,7 +99,7 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
     }
 
     // RefundPolicy sends a failed refund to review only when no recorded send can be executed any more.
-    private boolean waitsAfterFailure() {
+    private boolean isInReviewAfterFailure() {
         return isInReview() && facts().doubt() == null && history.hasFailedForNow();
     }
 
@@ -109,7 +109,7 @@ record OpenSends(RefundHistory history, ProviderContract contract) {
 
     // When a send can no longer arrive. A send that a failover lost shows only in a read, which adds the visibility
     // delay.
-    private Instant arrivesBy(Instant sent) {
+    private Instant latestArrival(Instant sent) {
         return sent.plus(facts().doubt() == null ? contract.timeLimits().maxInFlight() : contract.sendShowsWithin());
     }
 

@@ -26,12 +26,12 @@ public final class Orphans {
     /** How many observations without a refund one query examines. Dismissed orphans stay in the table, so the scan needs a bound. */
     public static final int WINDOW = 10_000;
 
-    private static final Table<?> BY_REFUND = PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
-    private static final ProviderObservations SAME = PROVIDER_OBSERVATIONS.as("same_refund");
+    private static final Table<?> OBSERVATIONS_BY_JOB = PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
+    private static final ProviderObservations SAME_REFUND = PROVIDER_OBSERVATIONS.as("same_refund");
 
     // A webhook says that a refund of another system has failed or was cancelled, so nobody needs to look at it.
     private static final Condition MOVED_NO_MONEY =
-            SAME.KIND.eq("event").and(SAME.PROVIDER_KEY.isNull()).and(SAME.STATUS_WORD.in("failed", "canceled"));
+            SAME_REFUND.KIND.eq("event").and(SAME_REFUND.PROVIDER_KEY.isNull()).and(SAME_REFUND.STATUS_WORD.in("failed", "canceled"));
 
     /** Selects the open orphans in {@code provider_observations}. Dismissing one closes all with the same provider refund id. */
     public static final Condition IS_OPEN = PROVIDER_OBSERVATIONS
@@ -46,11 +46,11 @@ public final class Orphans {
                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                     OUTFLOWS.SCOPE.isNotNull()))
             .and(noRow(
-                    SAME,
-                    SAME.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
-                    SAME.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
-                    SAME.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
-                    MOVED_NO_MONEY.orNot(isUndismissed(SAME))));
+                    SAME_REFUND,
+                    SAME_REFUND.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
+                    SAME_REFUND.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
+                    SAME_REFUND.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
+                    MOVED_NO_MONEY.orNot(isUndismissed(SAME_REFUND))));
 
     private Orphans() {}
 
@@ -89,16 +89,16 @@ public final class Orphans {
 
     /** How many of the newest {@link #WINDOW} observations without a refund are open orphans. */
     public static int countRecent(DSLContext sql) {
-        return sql.fetchCount(BY_REFUND, PROVIDER_OBSERVATIONS.ID.gt(beforeRecent(sql)), IS_OPEN);
+        return sql.fetchCount(OBSERVATIONS_BY_JOB, PROVIDER_OBSERVATIONS.ID.gt(beforeRecent(sql)), IS_OPEN);
     }
 
     static long beforeRecent(DSLContext sql) {
-        return Objects.requireNonNullElse(beyondWindow(sql, DSL.noCondition(), SortOrder.DESC), 0L);
+        return Objects.requireNonNullElse(idBeyondWindow(sql, DSL.noCondition(), SortOrder.DESC), 0L);
     }
 
-    private static @Nullable Long beyondWindow(DSLContext sql, Condition start, SortOrder order) {
+    private static @Nullable Long idBeyondWindow(DSLContext sql, Condition start, SortOrder order) {
         return sql.select(PROVIDER_OBSERVATIONS.ID)
-                .from(BY_REFUND)
+                .from(OBSERVATIONS_BY_JOB)
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull(), start)
                 .orderBy(PROVIDER_OBSERVATIONS.ID.sort(order))
                 .offset(WINDOW)
@@ -107,10 +107,10 @@ public final class Orphans {
     }
 
     static Page page(DSLContext sql, long after, int limit) {
-        Long end = beyondWindow(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
+        Long end = idBeyondWindow(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
         List<Orphan> items = sql.select(Reviews.OBSERVATION)
                 .select(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.as("account"))
-                .from(BY_REFUND)
+                .from(OBSERVATIONS_BY_JOB)
                 .where(IS_OPEN)
                 .and(PROVIDER_OBSERVATIONS.ID.gt(after))
                 .and(end == null ? DSL.noCondition() : PROVIDER_OBSERVATIONS.ID.le(end))

@@ -46,15 +46,15 @@ record ReadRules(Situation situation, ProviderContract contract) {
                             .noneMatch(outflow -> outflow.kind() == Kind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
-        return restsOnOtherMoney(resolution) || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasTheTurn());
+        return dependsOnOtherOutflows(resolution) || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasOpenSendWithoutKey());
     }
 
-    private boolean hasTheTurn() {
+    private boolean hasOpenSendWithoutKey() {
         return situation.job() != null && situation.refund().hasTurn();
     }
 
     // Whether the refunded total has grown since our last call saw it. A provider without keys reports no late send.
-    private boolean hasMovedSinceTheReview(RefundedTotal total) {
+    private boolean hasTotalChangedSinceLastCall(RefundedTotal total) {
         return situation
                 .sql()
                 .selectFrom(REFUND_ATTEMPTS)
@@ -69,7 +69,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
                 .isPresent();
     }
 
-    private boolean restsOnOtherMoney(Resolution resolution) {
+    private boolean dependsOnOtherOutflows(Resolution resolution) {
         return (resolution == Resolution.ALREADY_PAID
                         || (resolution == Resolution.PAID_ANOTHER_WAY && !situation.isTransferConfirmed()))
                 && !situation.history().isAccountGone();
@@ -82,7 +82,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
     @Nullable
     Refused refusal(Resolution resolution, @Nullable Read read) {
         Refused refused = read == null ? null : refusal(resolution, read.answer());
-        if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !restsOnOtherMoney(resolution)) {
+        if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !dependsOnOtherOutflows(resolution)) {
             return refused;
         }
         Instant askedAt = read == null ? situation.history().now() : read.askedAt();
@@ -101,7 +101,7 @@ record ReadRules(Situation situation, ProviderContract contract) {
 
     private @Nullable Refused refusal(Resolution resolution, RefundedTotal total) {
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED) {
-            return hasMovedSinceTheReview(total)
+            return hasTotalChangedSinceLastCall(total)
                     ? new Refused(
                             Obstacle.MAY_BE_PAID,
                             "a refund has appeared on the payment since it was last read: decide look_up_again")

@@ -48,7 +48,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     void countTransfer() {
         Resolution resolution = proposed.resolution();
         if (resolution.recordsTransfer()) {
-            LockedOutflow transfer = transfer();
+            LockedOutflow transfer = lockOrAddTransfer();
             if (!transfer.outflow().counts()) {
                 transfer.set(new OutflowStatus(Outflow.State.REPORTED, null, false, null));
             }
@@ -63,18 +63,18 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         switch (proposed.resolution()) {
             case CONFIRM_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
             case DISMISS_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
-            case RECORD_TRANSFER -> overrule(transfer(), Outflow.State.CONFIRMED);
-            case ACCEPT_DIFFERENCE -> accept(row.getCaseId());
+            case RECORD_TRANSFER -> overrule(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+            case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
             case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
             default ->
-                decide(
+                applyToRefund(
                         Objects.requireNonNull(locked),
                         row.getProposedBy() + (approver == null ? "" : ", approved by " + approver));
         }
         return new Applied(row.getId(), false);
     }
 
-    private void accept(long caseId) {
+    private void acceptCase(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
         Situation situation = rules.situation();
         CasesRecord accepted = Objects.requireNonNull(situation.storedCase(caseId));
@@ -114,11 +114,11 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         }
     }
 
-    private void decide(LockedRefund refund, String actor) {
+    private void applyToRefund(LockedRefund refund, String actor) {
         RefundJobsRecord row = refund.row;
         Cause cause = Worded.parse(Cause.class, proposed.resolution().word());
         switch (proposed.resolution()) {
-            case CONFIRM_SUCCEEDED -> book(refund);
+            case CONFIRM_SUCCEEDED -> bookAsSucceeded(refund);
             case CONFIRM_NOTHING_MOVED -> {
                 Outflow pending = rules.pendingForEver();
                 if (pending != null) {
@@ -133,14 +133,14 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 }
             }
             case PAID_ANOTHER_WAY -> {
-                overrule(transfer(), Outflow.State.CONFIRMED);
+                overrule(lockOrAddTransfer(), Outflow.State.CONFIRMED);
                 endUnpaid(refund, cause);
             }
             case ALREADY_PAID -> {
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
                 other.set(other.outflow().status().booked(other.now()));
                 other.save();
-                answer(proposed.row().getOutflowId(), sameDebt(other.outflow()), true);
+                storeSuspectAnswer(proposed.row().getOutflowId(), refundOfSameDebt(other.outflow()), true);
                 endUnpaid(refund, Cause.PAID_ANOTHER_WAY);
             }
             default -> {
@@ -167,7 +167,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         Transitions.apply(refund, cause, actor, "resolution " + proposed.row().getId());
     }
 
-    private void book(LockedRefund refund) {
+    private void bookAsSucceeded(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
         Money moved = proposed.details().moved(Jobs.amount(row));
@@ -204,7 +204,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
      * For {@code already_paid}: the id of the other refund that this outflow pays, which is then recorded as the same debt; else null. It
      * is also null if that refund may have been paid twice, because operators may be setting the surplus off against a different debt.
      */
-    private @Nullable Long sameDebt(Outflow outflow) {
+    private @Nullable Long refundOfSameDebt(Outflow outflow) {
         PaymentBooks books = rules.situation().books();
         Long pays = outflow.pays();
         boolean mayBeSurplus = books.cases().stream()
@@ -216,11 +216,11 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void answerBothOwed() {
         PaymentBooks books = rules.situation().books();
         PaymentBooks.Refund refund = rules.situation().refund();
-        books.suspects(refund).ofTransfer().forEach(outflow -> answer(outflow.id(), null, false));
-        books.suspects(refund).laterRefunds().forEach(later -> answer(null, later.id(), false));
+        books.suspects(refund).ofTransfer().forEach(outflow -> storeSuspectAnswer(outflow.id(), null, false));
+        books.suspects(refund).laterRefunds().forEach(later -> storeSuspectAnswer(null, later.id(), false));
     }
 
-    private void answer(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
+    private void storeSuspectAnswer(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
         ReviewResolutionsRecord row = proposed.row();
         sql().insertInto(SUSPECT_ANSWERS)
                 .set(SUSPECT_ANSWERS.SCOPE, row.getScope())
@@ -235,7 +235,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     /** The transfer that already counts for the refund, or else a new one for this proposal. */
-    private LockedOutflow transfer() {
+    private LockedOutflow lockOrAddTransfer() {
         Situation situation = rules.situation();
         RefundHistory job = situation.job();
         List<Outflow> made = job == null ? List.of() : situation.own(Outflow.Kind.TRANSFER);

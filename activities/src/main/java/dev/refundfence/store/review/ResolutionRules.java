@@ -43,7 +43,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
      * The review reasons with which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was
      * never collected would be a gift. No transfer is accepted then, and ending the refund takes two operators.
      */
-    private static final Set<String> DOUBTFUL_DEBTS = Set.of(
+    private static final Set<String> POSSIBLY_NOT_OWED_REASONS = Set.of(
             ReviewReason.REFUSAL_UNCLEAR.word(), ReviewReason.NOT_CAPTURED.word(), ReviewReason.CAPTURED_LESS.word());
 
     List<Standing.Choice> choices() {
@@ -51,7 +51,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 .filter(this::applies)
                 .map(resolution -> {
                     Details likely = resolution == Resolution.CONFIRM_SUCCEEDED
-                            ? booking().likelyDetails()
+                            ? bookingRules().likelyDetails()
                             : Details.NONE;
                     return new Standing.Choice(resolution, needsTwo(resolution, likely), obstacle(resolution, likely));
                 })
@@ -95,7 +95,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case ALREADY_PAID -> isOwed() && !situation.suspects().mayHavePaid().isEmpty();
             case BOTH_OWED -> isOwed() && hasSuspects();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
-                situation.books().outflows().stream().anyMatch(outflow -> changes(resolution, outflow));
+                situation.books().outflows().stream().anyMatch(outflow -> wouldChange(resolution, outflow));
             case ACCEPT_DIFFERENCE -> situation.cases().stream().anyMatch(ResolutionRules::isAcceptable);
             case CLOSE_DISPUTE -> situation.payment().getDisputeOpen();
             case RECORD_TRANSFER -> true;
@@ -105,7 +105,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     private @Nullable Refused refusalOfDetails(Resolution resolution, Details details) {
         Outflow outflow = situation.outflow(details.outflow());
         return switch (resolution) {
-            case CONFIRM_SUCCEEDED -> booking().refusal(details);
+            case CONFIRM_SUCCEEDED -> bookingRules().refusal(details);
             case ALREADY_PAID ->
                 situation.suspects().mayHavePaid().contains(outflow)
                         ? null
@@ -113,7 +113,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                                 Obstacle.NOT_APPLICABLE,
                                 "outflow must be the id of a confirmed suspect of this refund");
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
-                outflow != null && changes(resolution, outflow)
+                outflow != null && wouldChange(resolution, outflow)
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -137,39 +137,39 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
 
     private @Nullable Refused obstacle(Resolution resolution, Details details) {
         return switch (resolution) {
-            case CONFIRM_SUCCEEDED -> booking().answersOurSend(details) ? null : sends().beforeOtherBooking();
+            case CONFIRM_SUCCEEDED -> bookingRules().answersOurSend(details) ? null : sendRules().beforeOtherBooking();
             case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
-                first(
+                firstRefusal(
                         () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && pendingForEver() != null
-                                ? unpaid(List.of())
-                                : unpaid(situation.books().paying(situation.refund())),
+                                ? refusalIfPaid(List.of())
+                                : refusalIfPaid(situation.books().paying(situation.refund())),
                         () -> resolution == Resolution.ALREADY_PAID
-                                ? inDoubt(situation.outflow(details.outflow()))
-                                : secondFailure(),
-                        () -> sends().beforeEnd());
+                                ? refusalIfMayHaveComeBack(situation.outflow(details.outflow()))
+                                : refusalIfReplacedByLaterRefund(),
+                        () -> sendRules().beforeEnd());
             case SEND_AGAIN ->
-                first(
-                        this::cancelled,
-                        () -> unpaid(situation.books().paying(situation.refund())),
-                        () -> suspects(
+                firstRefusal(
+                        this::refusalIfCancelled,
+                        () -> refusalIfPaid(situation.books().paying(situation.refund())),
+                        () -> refusalIfSuspects(
                                 situation.suspects().ofSend(),
                                 situation.suspects().laterRefunds().stream()
                                         .filter(other -> other.byOperator()
                                                 || situation.refund().byOperator())
                                         .toList()),
-                        () -> sends().beforeResend());
+                        () -> sendRules().beforeResend());
             case PAID_ANOTHER_WAY ->
-                first(
-                        () -> unpaid(situation.own(Kind.REFUND)),
+                firstRefusal(
+                        () -> refusalIfPaid(situation.own(Kind.REFUND)),
                         () -> situation.isTransferConfirmed()
                                 ? null
-                                : first(
-                                        this::cancelled,
-                                        this::otherMoney,
-                                        this::webhookGap,
-                                        () -> sends().beforeEnd(),
-                                        this::doubtfulDebt));
-            case BOTH_OWED -> unpaid(situation.books().paying(situation.refund()));
+                                : firstRefusal(
+                                        this::refusalIfCancelled,
+                                        this::refusalIfOtherMoney,
+                                        this::refusalIfWebhookGap,
+                                        () -> sendRules().beforeEnd(),
+                                        this::refusalIfPossiblyNotOwed));
+            case BOTH_OWED -> refusalIfPaid(situation.books().paying(situation.refund()));
             case DISMISS_OUTFLOW -> obstacleToDismissing(situation.outflow(details.outflow()));
             case ACCEPT_DIFFERENCE -> obstacleToAccepting(situation.storedCase(details.caseId()));
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
@@ -198,7 +198,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             return DISPUTED;
         }
         if (!books.awaited().isEmpty()) {
-            return awaited(books.awaited().getLast());
+            return refusalForUnconfirmed(books.awaited().getLast());
         }
         if (books.read() != PaymentBooks.Read.NOT_NEEDED) {
             return AWAITS_READ;
@@ -215,7 +215,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     @SafeVarargs
-    private static @Nullable Refused first(Supplier<@Nullable Refused>... rules) {
+    private static @Nullable Refused firstRefusal(Supplier<@Nullable Refused>... rules) {
         for (Supplier<@Nullable Refused> rule : rules) {
             Refused refused = rule.get();
             if (refused != null) {
@@ -225,7 +225,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return null;
     }
 
-    private @Nullable Refused unpaid(List<Outflow> counting) {
+    private @Nullable Refused refusalIfPaid(List<Outflow> counting) {
         if (!counting.isEmpty()) {
             return new Refused(
                     Obstacle.OUTFLOW_COUNTS,
@@ -237,7 +237,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 : new Refused(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
     }
 
-    private @Nullable Refused cancelled() {
+    private @Nullable Refused refusalIfCancelled() {
         return situation.row().getCancelRequested()
                 ? new Refused(
                         Obstacle.CANCEL_REQUESTED,
@@ -245,7 +245,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 : null;
     }
 
-    private @Nullable Refused webhookGap() {
+    private @Nullable Refused refusalIfWebhookGap() {
         return situation.history().facts().trust().waitsForLostWebhooks(contract)
                 ? new Refused(
                         Obstacle.WEBHOOK_GAP,
@@ -253,7 +253,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 : null;
     }
 
-    private @Nullable Refused otherMoney() {
+    private @Nullable Refused refusalIfOtherMoney() {
         if (situation.disputed()) {
             return DISPUTED;
         }
@@ -264,12 +264,12 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 .filter(outflow -> !situation.own(Kind.TRANSFER).contains(outflow))
                 .toList();
         return awaited.isEmpty()
-                ? suspects(
+                ? refusalIfSuspects(
                         situation.suspects().ofTransfer(), situation.suspects().laterRefunds())
-                : awaited(awaited.getLast());
+                : refusalForUnconfirmed(awaited.getLast());
     }
 
-    private @Nullable Refused doubtfulDebt() {
+    private @Nullable Refused refusalIfPossiblyNotOwed() {
         if (!isInReview()) {
             return null;
         }
@@ -278,7 +278,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return Stream.concat(
                         Stream.ofNullable(situation.row().getReviewReason()),
                         Stream.ofNullable(situation.history().lastRefusal()).map(ReviewReason::word))
-                .filter(DOUBTFUL_DEBTS::contains)
+                .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
                 .map(reason -> new Refused(
                         Obstacle.MAY_BE_PAID,
@@ -289,14 +289,14 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     /** Refuses to turn "paid another way" into "unpaid" while a later refund may cover the debt: the caller would request it again. */
-    private @Nullable Refused secondFailure() {
+    private @Nullable Refused refusalIfReplacedByLaterRefund() {
         return situation.refund().paidAnotherWay()
-                ? suspects(List.of(), situation.suspects().laterRefunds())
+                ? refusalIfSuspects(List.of(), situation.suspects().laterRefunds())
                 : null;
     }
 
     /** Refuses {@code already_paid} if the named outflow may have come back, or, if none is named yet, if all candidates may have. */
-    private @Nullable Refused inDoubt(@Nullable Outflow named) {
+    private @Nullable Refused refusalIfMayHaveComeBack(@Nullable Outflow named) {
         List<Outflow> suspects = named == null ? situation.suspects().mayHavePaid() : List.of(named);
         return suspects.stream().allMatch(Outflow::mayHaveComeBack)
                 ? new Refused(
@@ -306,13 +306,13 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 : null;
     }
 
-    private static Refused awaited(Outflow reported) {
+    private static Refused refusalForUnconfirmed(Outflow reported) {
         return new Refused(
                 Obstacle.MAY_BE_PAID,
                 reported.describe() + " was reported for this payment; wait until it is confirmed or refuted");
     }
 
-    private static @Nullable Refused suspects(List<Outflow> outflows, List<PaymentBooks.Refund> later) {
+    private static @Nullable Refused refusalIfSuspects(List<Outflow> outflows, List<PaymentBooks.Refund> later) {
         return Stream.concat(
                         outflows.stream().map(Outflow::describe),
                         later.stream().map(refund -> "the refund " + refund.operationKey()))
@@ -332,12 +332,12 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case CONFIRM_NOTHING_MOVED ->
                 !isInReview()
                         || !staff.mayDecideAlone(situation.ordered())
-                        || doubtfulDebt() != null
+                        || refusalIfPossiblyNotOwed() != null
                         || isPayingWithoutId()
                         || pendingForEver() != null
-                        || booking().unclearDifference() != null
-                        || sends().isProviderSilent();
-            case CONFIRM_SUCCEEDED -> booking().needsTwo(details, staff);
+                        || bookingRules().unclearDifference() != null
+                        || sendRules().isProviderSilent();
+            case CONFIRM_SUCCEEDED -> bookingRules().needsTwo(details, staff);
             default -> true;
         };
     }
@@ -385,7 +385,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return ReviewReason.REFUNDED_OUTSIDE.word().equals(situation.row().getReviewReason());
     }
 
-    private static boolean changes(Resolution resolution, Outflow outflow) {
+    private static boolean wouldChange(Resolution resolution, Outflow outflow) {
         // A read has replaced this unexplained amount by a named refund or dispute, so confirming it would count it
         // twice.
         if (outflow.kind() == Kind.UNEXPLAINED
@@ -428,11 +428,11 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return situation.refund().state() == RefundState.MANUAL_REVIEW;
     }
 
-    private BookingRules booking() {
+    private BookingRules bookingRules() {
         return new BookingRules(situation);
     }
 
-    private OpenSends sends() {
+    private OpenSends sendRules() {
         return new OpenSends(situation.history(), contract);
     }
 }

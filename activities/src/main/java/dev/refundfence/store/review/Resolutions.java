@@ -97,7 +97,7 @@ public final class Resolutions {
     /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
     public @Nullable Standing standing(Subject subject) {
         return transactions
-                .read(sql -> Optional.ofNullable(peek(sql, subject)).map(situation -> {
+                .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(situation -> {
                     ResolutionRules rules = rules(situation);
                     return situation.standing(rules == null ? List.of() : rules.choices());
                 }))
@@ -121,7 +121,7 @@ public final class Resolutions {
             ReviewResolutionsRecord same =
                     sql.fetchOne(REVIEW_RESOLUTIONS, situation.resolutions(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
             if (same != null) {
-                return TransactionResult.rollBack(repeated(same));
+                return TransactionResult.rollBack(answerToRepeat(same));
             }
             DecisionStep refused = situation.version().equals(proposal.seen())
                     ? refusal(situation, proposal.resolution(), proposal.details(), manner, locked.read(), false)
@@ -170,7 +170,7 @@ public final class Resolutions {
         if (!staff.has(approver, Staff.Role.APPROVER)) {
             return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
-        return answer(id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, staff), (locked, stored) -> {
+        return decideOnProposal(id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, staff), (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             Situation situation = locked.situation();
             Refused notThisApprover = stored.refusalOfApprover(stored.author(situation), approver, staff);
@@ -181,11 +181,11 @@ public final class Resolutions {
                 // A repeated approval commits too, to raise the heartbeat by which lost commits are noticed: the first
                 // COMMIT may have gone unconfirmed. startsWith, because a send's stored effect omits the payment's
                 // other money.
-                return effect.startsWith(row.getEffect()) ? TransactionResult.commit(repeated(row)) : refuse(CHANGED);
+                return effect.startsWith(row.getEffect()) ? TransactionResult.commit(answerToRepeat(row)) : refuse(CHANGED);
             }
 
             if (!situation.isCurrent(row)) {
-                return lapse(locked, stored);
+                return markOutdated(locked, stored);
             }
             String now = situation.effect(row);
             if (!now.equals(effect)) {
@@ -223,14 +223,14 @@ public final class Resolutions {
         if (!staff.mayReject(operator)) {
             return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
         }
-        return answer(id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
+        return decideOnProposal(id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
             if (row.getStatus().equals(APPLIED)) {
                 return refuse(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
             }
             if (stored.resolution() == Resolution.SEND && !row.getStatus().equals(REJECTED)) {
                 if (!locked.situation().isCurrent(row)) {
-                    return lapse(locked, stored);
+                    return markOutdated(locked, stored);
                 }
                 Refused refused = SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
                 if (refused != null) {
@@ -245,7 +245,7 @@ public final class Resolutions {
         });
     }
 
-    private static TransactionResult<DecisionStep> lapse(Locked locked, ProposedResolution stored) {
+    private static TransactionResult<DecisionStep> markOutdated(Locked locked, ProposedResolution stored) {
         stored.close(OUTDATED);
         if (stored.resolution() == Resolution.SEND) {
             // If the refund is still open, its row was changed directly in the database. This proposes the changed
@@ -255,7 +255,7 @@ public final class Resolutions {
         return TransactionResult.commit(CHANGED);
     }
 
-    private ResolutionAnswer answer(
+    private ResolutionAnswer decideOnProposal(
             long id,
             BiFunction<DSLContext, ProposedResolution, ResolutionAnswer> aboutGap,
             BiFunction<Locked, ProposedResolution, TransactionResult<DecisionStep>> action) {
@@ -273,7 +273,7 @@ public final class Resolutions {
         });
     }
 
-    private static ResolutionAnswer repeated(ReviewResolutionsRecord row) {
+    private static ResolutionAnswer answerToRepeat(ReviewResolutionsRecord row) {
         return switch (row.getStatus()) {
             case APPLIED -> new Applied(row.getId(), true);
             case WAITING -> new AwaitingApproval(row.getId());
@@ -362,7 +362,7 @@ public final class Resolutions {
         return refund == null ? null : new Locked(refund, Situation.of(refund.payment, refund.history()), read);
     }
 
-    private static @Nullable Situation peek(DSLContext sql, Subject subject) {
+    private static @Nullable Situation readWithoutLock(DSLContext sql, Subject subject) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
             PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
             return payment == null ? null : Situation.peek(sql, payment, null);

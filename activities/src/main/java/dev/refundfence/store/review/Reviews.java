@@ -128,7 +128,7 @@ public final class Reviews {
                         .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
         Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
                 .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
-        return table(refunds, besides, "ix_cases_open", cases, newestProposals(REVIEW_RESOLUTIONS.ID));
+        return openReviewsTable(refunds, besides, "ix_cases_open", cases, newestProposals(REVIEW_RESOLUTIONS.ID));
     }
 
     private static Select<Record1<Long>> newestProposals(Field<Long> column) {
@@ -141,7 +141,7 @@ public final class Reviews {
 
     /** As {@link #oldest}, for one refund. Its proposal or its cases come first. */
     public static Table<?> of(RefundJobsRecord refund, Set<String> besides) {
-        return table(
+        return openReviewsTable(
                 WaitingRefunds.ids(REFUND_JOBS.ID.eq(refund.getId())),
                 besides,
                 "uk_cases_once",
@@ -154,7 +154,7 @@ public final class Reviews {
                         .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId())));
     }
 
-    private static Table<?> table(
+    private static Table<?> openReviewsTable(
             Select<Record1<Long>> refunds,
             Set<String> besides,
             String casesIndex,
@@ -163,7 +163,7 @@ public final class Reviews {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
         Condition visible = VisibleCallers.condition(PAYMENTS.SCOPE);
         Table<?> chosen = proposalIds.asTable("chosen");
-        Select<Record> all = listed(
+        Select<Record> all = selectOpenReview(
                         DSL.inline(OpenReview.PROPOSED),
                         DSL.coalesce(REFUND_JOBS.AMOUNT_MINOR, PAYMENTS.CAPTURED_MINOR),
                         REVIEW_RESOLUTIONS.PROPOSED_AT,
@@ -182,7 +182,7 @@ public final class Reviews {
                         CASES.ACCEPTED.isFalse(),
                         CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
         for (CaseReason reason : CaseReason.values()) {
-            all = all.unionAll(listed(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waiting())
+            all = all.unionAll(selectOpenReview(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waitingProposalId())
                     .from(CASES.forceIndex(casesIndex)
                             .straightJoin(PAYMENTS)
                             .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
@@ -203,8 +203,8 @@ public final class Reviews {
                         DSL.inline(ReviewReason.INSUFFICIENT_BALANCE.word()))
                 .otherwise(REFUND_JOBS.WAITS_FOR);
         Field<Long> proposal =
-                DSL.when(inReview, waiting()).when(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL), SEND_PROPOSAL);
-        return all.unionAll(listed(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
+                DSL.when(inReview, waitingProposalId()).when(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL), SEND_PROPOSAL);
+        return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.rows(refunds)
                                 .straightJoin(PAYMENTS)
                                 .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
@@ -280,7 +280,7 @@ public final class Reviews {
         return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
-    private static SelectSelectStep<Record> listed(
+    private static SelectSelectStep<Record> selectOpenReview(
             Field<String> reason, Field<Long> amount, Field<Instant> since, Field<Long> proposal) {
         return DSL.select(List.of(
                 DSL.coalesce(REFUND_JOBS.ID, DSL.inline(0L)).as("id"),
@@ -300,7 +300,7 @@ public final class Reviews {
     }
 
     /** A subquery for the id of the waiting proposal about the selected refund or payment. */
-    private static Field<Long> waiting() {
+    private static Field<Long> waitingProposalId() {
         return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
                 .from(REVIEW_RESOLUTIONS)
                 .where(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))

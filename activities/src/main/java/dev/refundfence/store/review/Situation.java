@@ -256,13 +256,13 @@ record Situation(
                     row.getAttempt(),
                     job.observations().size());
         } else {
-            Collections.addAll(facts, eventsAboutOutflows(), linesAboutDisputes());
+            Collections.addAll(facts, countOutflowEvents(), countDisputeLines());
         }
         return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
     }
 
     /** Part of the version: a webhook that changes no outflow may still be newer than what the operator saw at the provider. */
-    private int eventsAboutOutflows() {
+    private int countOutflowEvents() {
         return sql.selectCount()
                 .from(OUTFLOWS)
                 .join(PROVIDER_OBSERVATIONS)
@@ -275,7 +275,7 @@ record Situation(
     }
 
     /** Part of the version too: a further settlement line may mean that a dispute's money came back or left again. */
-    private int linesAboutDisputes() {
+    private int countDisputeLines() {
         return sql.fetchCount(
                 OUTFLOWS.join(SETTLEMENT_LINES).on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE)),
                 Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
@@ -308,7 +308,7 @@ record Situation(
     }
 
     /** The proposal that can be approved now; null if there is none. */
-    private @Nullable ReviewResolutionsRecord approvable() {
+    private @Nullable ReviewResolutionsRecord approvableProposal() {
         if (job != null && Waits.hold(row()) == Hold.APPROVAL) {
             return sql.selectFrom(REVIEW_RESOLUTIONS)
                     .where(resolutions(), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))
@@ -320,7 +320,7 @@ record Situation(
     }
 
     Standing standing(List<Standing.Choice> choices) {
-        ReviewResolutionsRecord proposal = approvable();
+        ReviewResolutionsRecord proposal = approvableProposal();
         return new Standing(
                 version(),
                 choices,
@@ -330,12 +330,12 @@ record Situation(
                 otherMoney(),
                 disputed(),
                 openDisputes(),
-                ownCases().stream().map(this::shown).toList(),
+                ownCases().stream().map(this::toStoredCase).toList(),
                 proposal == null ? null : proposal.getId(),
                 proposal == null ? null : effect(proposal));
     }
 
-    private Standing.StoredCase shown(CasesRecord row) {
+    private Standing.StoredCase toStoredCase(CasesRecord row) {
         return new Standing.StoredCase(
                 row.getId(),
                 Worded.parse(CaseReason.class, row.getReason()),

@@ -59,7 +59,7 @@ record Books(DSLContext sql, String provider, String account) {
 
     /** Our refunds for these lines, by the line's refund id. They are matched by that id, else by our provider key, else by an outflow. */
     Map<String, Refund> of(List<SettlementLine> lines) {
-        Map<String, Refund> found = jobs(
+        Map<String, Refund> found = findRefundsBy(
                 REFUND_JOBS.PROVIDER_REFUND_ID,
                 REFUND_JOBS.forceIndex("uk_refund_jobs_provider_refund_id"),
                 lines.stream().map(SettlementLine::providerRefundId).collect(Collectors.toSet()));
@@ -69,7 +69,7 @@ record Books(DSLContext sql, String provider, String account) {
         if (left.isEmpty()) {
             return found;
         }
-        Map<String, Refund> byKey = jobs(
+        Map<String, Refund> byKey = findRefundsBy(
                 REFUND_JOBS.PROVIDER_KEY,
                 REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"),
                 left.stream()
@@ -82,18 +82,18 @@ record Books(DSLContext sql, String provider, String account) {
                 found.putIfAbsent(line.providerRefundId(), refund);
             }
         }
-        byOutflow(left).forEach(found::putIfAbsent);
+        findRefundsByOutflow(left).forEach(found::putIfAbsent);
         return found;
     }
 
-    private Map<String, Refund> byOutflow(List<SettlementLine> lines) {
+    private Map<String, Refund> findRefundsByOutflow(List<SettlementLine> lines) {
         Map<String, Money> amounts = new HashMap<>();
         lines.forEach(line -> amounts.put(line.providerRefundId(), line.amount()));
         Table<?> outflows = OUTFLOWS.forceIndex("uk_outflows_once");
         Condition refunds = Outflows.ofAccount(provider, account, Outflow.Kind.REFUND);
         // refund_jobs has the provider's id only once the refund is booked or pending, but its outflow may have it
         // earlier.
-        Map<String, Refund> found = jobs(
+        Map<String, Refund> found = findRefundsBy(
                 OUTFLOWS.REFERENCE,
                 outflows.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID), refunds),
                 amounts.keySet());
@@ -138,7 +138,7 @@ record Books(DSLContext sql, String provider, String account) {
                         .toList()));
     }
 
-    private Map<String, Refund> jobs(Field<String> column, Table<?> jobs, Collection<String> values) {
+    private Map<String, Refund> findRefundsBy(Field<String> column, Table<?> jobs, Collection<String> values) {
         return sql.select(
                         column.as("found_by"),
                         job(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.MOVED_CURRENCY),

@@ -40,21 +40,21 @@ record ComparedDispute(
             boolean mayBeOurs = everywhere.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
             // Without dates, the reversal may be that of an earlier chargeback in a file that is missing.
-            Instant taken = last(Status.CHARGEBACK);
-            Instant back = last(Status.CHARGEBACK_REVERSED);
+            Instant taken = newestDate(Status.CHARGEBACK);
+            Instant back = newestDate(Status.CHARGEBACK_REVERSED);
             boolean isBack = taken != null && back != null && back.isAfter(taken);
             return mayBeOurs && (!isBack || sum(Status.CHARGEBACK) != sum(Status.CHARGEBACK_REVERSED))
                     ? DifferenceKind.CHARGEBACK
                     : null;
         }
-        if (outflow.isConfirmed() && isPartlyBack(inBooks.amount())) {
+        if (outflow.isConfirmed() && matchesNetChargeback(inBooks.amount())) {
             return null;
         }
-        if (!isTaken()) {
-            return outflow.counts() || isTakenAgain() ? DifferenceKind.CHARGEBACK : null;
+        if (!isChargedBack()) {
+            return outflow.counts() || isChargedBackAgain() ? DifferenceKind.CHARGEBACK : null;
         }
         if (outflow.isConfirmed()) {
-            boolean isTakenTwice = entries(Status.CHARGEBACK) - entries(Status.CHARGEBACK_REVERSED) > 1;
+            boolean isTakenTwice = countEntries(Status.CHARGEBACK) - countEntries(Status.CHARGEBACK_REVERSED) > 1;
             return isTakenTwice || here.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
                     ? DifferenceKind.OTHER_AMOUNT
                     : null;
@@ -73,18 +73,18 @@ record ComparedDispute(
         boolean isDismissed = isSettledAsReversed()
                 && outflow != null
                 && outflow.status().overruled()
-                && !(isContradicted() && hasNewVersion());
+                && !(isContradicted() && hasNewVariant());
         if (isDismissed) {
             // Keep only the reversal. Operators may have dismissed this loss as a duplicate of one that the caller
             // reported, and the reversal then questions the caller's loss.
             return here.stream()
-                    .filter(line -> !isTaken() && line.status() != Status.CHARGEBACK)
+                    .filter(line -> !isChargedBack() && line.status() != Status.CHARGEBACK)
                     .toList();
         }
         // A reversal is dropped if the files together still show the money as gone and the provider never answered.
         boolean canBeAsked = outflow != null && outflow.status().proven() != null;
         return here.stream()
-                .filter(line -> canBeAsked || line.status() == Status.CHARGEBACK || !isTaken())
+                .filter(line -> canBeAsked || line.status() == Status.CHARGEBACK || !isChargedBack())
                 .sorted(Comparator.comparing(SettlementLine::status))
                 .toList();
     }
@@ -94,7 +94,7 @@ record ComparedDispute(
         return outflow != null
                 && outflow.isConfirmed()
                 && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED
-                && entries(Status.CHARGEBACK) == 1
+                && countEntries(Status.CHARGEBACK) == 1
                 && everywhere.stream()
                         .allMatch(line -> line.status() == Status.CHARGEBACK
                                 && line.amount().equals(outflow.amount())
@@ -102,13 +102,13 @@ record ComparedDispute(
     }
 
     /** Whether all files together show that the customer has the money. Dates outrank counts, because a file may be missing. */
-    private boolean isTaken() {
-        Instant taken = last(Status.CHARGEBACK);
-        Instant back = last(Status.CHARGEBACK_REVERSED);
+    private boolean isChargedBack() {
+        Instant taken = newestDate(Status.CHARGEBACK);
+        Instant back = newestDate(Status.CHARGEBACK_REVERSED);
         if (taken != null && back != null && !taken.equals(back)) {
             return taken.isAfter(back);
         }
-        return entries(Status.CHARGEBACK) > entries(Status.CHARGEBACK_REVERSED);
+        return countEntries(Status.CHARGEBACK) > countEntries(Status.CHARGEBACK_REVERSED);
     }
 
     /** Whether the files differ about the payment or the amount of a chargeback, and the provider has not said which is right. */
@@ -117,41 +117,41 @@ record ComparedDispute(
                 .map(SettlementLine::providerPaymentIds)
                 .distinct()
                 .count();
-        return (payments > 1 || versions(everywhere).distinct().count() > entries(Status.CHARGEBACK))
+        return (payments > 1 || chargebackVariants(everywhere).distinct().count() > countEntries(Status.CHARGEBACK))
                 && (outflow == null || outflow.status().proven() == null);
     }
 
     /** Whether this file has a chargeback line whose entry, amount or payment appears in no other file. */
-    private boolean hasNewVersion() {
-        List<String> own = versions(here).toList();
-        List<String> all = versions(everywhere).toList();
+    private boolean hasNewVariant() {
+        List<String> own = chargebackVariants(here).toList();
+        List<String> all = chargebackVariants(everywhere).toList();
         return own.stream()
                 .anyMatch(version -> Collections.frequency(own, version) == Collections.frequency(all, version));
     }
 
-    private static Stream<String> versions(List<SettlementLine> lines) {
+    private static Stream<String> chargebackVariants(List<SettlementLine> lines) {
         return lines.stream()
                 .filter(line -> line.status() == Status.CHARGEBACK)
                 .map(line -> line.entry() + " " + line.amount() + " " + line.providerPaymentIds());
     }
 
     /** Whether the files show a second chargeback, and the customer still has its money or a part of it. */
-    private boolean isTakenAgain() {
-        return entries(Status.CHARGEBACK) > 1
-                && (isTaken() || sum(Status.CHARGEBACK) > sum(Status.CHARGEBACK_REVERSED));
+    private boolean isChargedBackAgain() {
+        return countEntries(Status.CHARGEBACK) > 1
+                && (isChargedBack() || sum(Status.CHARGEBACK) > sum(Status.CHARGEBACK_REVERSED));
     }
 
     /** Whether the booked amount is what the files show as still gone, such as 30.00 after 50.00 charged back and 20.00 reversed. */
-    private boolean isPartlyBack(Money booked) {
+    private boolean matchesNetChargeback(Money booked) {
         long back = sum(Status.CHARGEBACK_REVERSED);
-        long unreversed = entries(Status.CHARGEBACK) - entries(Status.CHARGEBACK_REVERSED);
+        long unreversed = countEntries(Status.CHARGEBACK) - countEntries(Status.CHARGEBACK_REVERSED);
         return (unreversed == 0 || (unreversed == 1 && back > 0))
                 && sum(Status.CHARGEBACK) - back == booked.minor()
                 && everywhere.stream().allMatch(line -> line.amount().currency().equals(booked.currency()));
     }
 
     /** The date of the newest line with this status; null if there is none, or if one has no date. */
-    private @Nullable Instant last(Status status) {
+    private @Nullable Instant newestDate(Status status) {
         List<@Nullable Instant> dates =
                 lines(status).<@Nullable Instant>map(SettlementLine::at).toList();
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
@@ -166,7 +166,7 @@ record ComparedDispute(
                 .sum();
     }
 
-    private long entries(Status status) {
+    private long countEntries(Status status) {
         return lines(status).map(SettlementLine::entry).distinct().count();
     }
 
@@ -178,7 +178,7 @@ record ComparedDispute(
     private boolean isSettledAsReversed() {
         return outflow != null
                 && !outflow.counts()
-                && !isTakenAgain()
+                && !isChargedBackAgain()
                 && (outflow.status().overruled() || outflow.status().proven() == ReportedRefund.Status.FAILED);
     }
 }

@@ -30,7 +30,7 @@ record ComparedRefund(
         if (books == null) {
             // A return whose payout is in no file still moved money that our records do not know.
             boolean isOnlyReturn = has(everywhere, Status.RETURNED) && !has(everywhere, Status.SUCCEEDED);
-            return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : withoutBooking();
+            return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : differenceWithoutBooking();
         }
         if (books.bookedAt() != null && !isBooked()) {
             // We booked this refund under another provider id. The line's id may be an earlier attempt that came back.
@@ -42,7 +42,7 @@ record ComparedRefund(
         return switch (books.shown().state()) {
             case "succeeded" -> isUndone(everywhere) ? DifferenceKind.CAME_BACK : unlessAmountDiffers(null);
             case "returned" -> unlessAmountDiffers(isUndone(here) ? DifferenceKind.CAME_BACK : null);
-            case "failed", "cancelled" -> withoutBooking();
+            case "failed", "cancelled" -> differenceWithoutBooking();
             default -> DifferenceKind.NOT_BOOKED_YET;
         };
     }
@@ -104,7 +104,7 @@ record ComparedRefund(
     }
 
     /** The difference for a refund that we have not booked. A line "failed" contradicts a payout, but does not undo it. */
-    private @Nullable DifferenceKind withoutBooking() {
+    private @Nullable DifferenceKind differenceWithoutBooking() {
         if (movedNothing()) {
             return null;
         }

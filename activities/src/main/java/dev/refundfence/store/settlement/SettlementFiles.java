@@ -45,7 +45,7 @@ public final class SettlementFiles {
 
     /** Records the start of an upload, and returns the file with the progress of any earlier upload. */
     public SettlementFile begin(Content content, String operator) {
-        Condition same = is(content.provider(), content.account(), content.sha256());
+        Condition same = hasContent(content.provider(), content.account(), content.sha256());
         return transactions.write(sql -> {
             // Two statements, because for ON DUPLICATE KEY UPDATE MariaDB demands the right to update every inserted
             // column, and the application's database user may update only a file's progress.
@@ -89,7 +89,7 @@ public final class SettlementFiles {
 
     /** Null if these bytes were never uploaded for this account. */
     public @Nullable SettlementFile find(String provider, String account, String sha256) {
-        return first(is(provider, account, sha256));
+        return first(hasContent(provider, account, sha256));
     }
 
     /** The most recently uploaded files, newest first. */
@@ -136,7 +136,7 @@ public final class SettlementFiles {
                 + String.join(", ", Collections.nCopies(lines.size(), "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"));
         transactions.write(sql -> {
             PlainSql.execute(sql, text, values.toArray());
-            return progress(sql, fileId, before + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
+            return recordProgress(sql, fileId, before + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
         });
     }
 
@@ -176,7 +176,7 @@ public final class SettlementFiles {
                     disputes.storeChargeback(account.provider(), account.account(), line.reported());
                 }
             }
-            transactions.write(sql -> progress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
+            transactions.write(sql -> recordProgress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
         });
         transactions.write(sql -> sql.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)
@@ -185,7 +185,7 @@ public final class SettlementFiles {
                 .execute());
     }
 
-    private static int progress(DSLContext sql, long fileId, long linesDone, Condition stepIsOpen) {
+    private static int recordProgress(DSLContext sql, long fileId, long linesDone, Condition stepIsOpen) {
         return sql.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.LINES_DONE, DSL.greatest(SETTLEMENT_FILES.LINES_DONE, DSL.val(linesDone)))
                 .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
@@ -203,7 +203,7 @@ public final class SettlementFiles {
                 .and(SETTLEMENT_FILES.STORED_AT.isNotNull());
     }
 
-    private static Condition is(String provider, String account, String sha256) {
+    private static Condition hasContent(String provider, String account, String sha256) {
         return SETTLEMENT_FILES
                 .PROVIDER
                 .eq(provider)

@@ -38,7 +38,7 @@ public final class Statements {
 
     // How far before a file's period we look for refunds that no file has. Over a month, because payouts may be
     // monthly.
-    private static final Duration CARRIED_FOR = Duration.ofDays(35);
+    private static final Duration CARRY_OVER_PERIOD = Duration.ofDays(35);
 
     private static final int DIGEST_LENGTH = 32;
 
@@ -72,13 +72,13 @@ public final class Statements {
                     .filter(dispute -> !isBefore(dispute.here(), since))
                     .flatMap(Statements::difference)
                     .forEach(found::add);
-            explained(file.content(), found).forEach(tally::add);
+            withExplanations(file.content(), found).forEach(tally::add);
         });
-        Instant own = since == null ? periodFrom(file, tally.firstBooking()) : since;
-        Instant from = since == null ? carriedFrom(file, own) : since;
+        Instant periodStart = since == null ? periodFrom(file, tally.firstBooking()) : since;
+        Instant from = since == null ? carryOverStart(file, periodStart) : since;
         Consumer<List<Absent>> add = found -> {
-            found.forEach(refund -> add(tally, refund, own));
-            explained(
+            found.forEach(refund -> add(tally, refund, periodStart));
+            withExplanations(
                             file.content(),
                             found.stream()
                                     .map(refund -> difference(refund, now.minus(delay)))
@@ -86,7 +86,7 @@ public final class Statements {
                     .forEach(tally::add);
         };
         AbsentRefunds absent = absent(file);
-        Instant until = until(file, now);
+        Instant until = periodUntil(file, now);
         absent.forEachBatch(from, until, add);
         add.accept(absent.returns(from, until));
         if (file.content().periodUntil() != null) {
@@ -184,7 +184,7 @@ public final class Statements {
     }
 
     /** The end of the compared period. For an empty file it is now: all empty reports have the same bytes, and so share one stored file. */
-    private static Instant until(SettlementFile file, Instant now) {
+    private static Instant periodUntil(SettlementFile file, Instant now) {
         return Objects.requireNonNullElse(
                 file.content().periodUntil(), file.content().refundLines() == 0 ? now : file.broughtAt());
     }
@@ -195,14 +195,14 @@ public final class Statements {
     }
 
     /** The start of the search for absent refunds. Never before the account's first file, because no file covers the time before. */
-    private Instant carriedFrom(SettlementFile file, Instant own) {
+    private Instant carryOverStart(SettlementFile file, Instant periodStart) {
         Instant firstFile = transactions.read(
                 sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.BROUGHT_AT)))
                         .from(SETTLEMENT_FILES)
                         .where(SettlementFiles.counts(file.content()))
                         .fetchSingle()
                         .value1());
-        return Collections.max(List.of(own.minus(CARRIED_FOR), Collections.min(List.of(own, firstFile))));
+        return Collections.max(List.of(periodStart.minus(CARRY_OVER_PERIOD), Collections.min(List.of(periodStart, firstFile))));
     }
 
     private static Stream<Difference> difference(ComparedRefund refund) {
@@ -265,7 +265,7 @@ public final class Statements {
         return Sha256.hex(kind.word() + " " + facts).substring(0, DIGEST_LENGTH);
     }
 
-    private List<Difference> explained(Content account, List<Difference> differences) {
+    private List<Difference> withExplanations(Content account, List<Difference> differences) {
         if (differences.isEmpty()) {
             return differences;
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Tally {
 
     /** For each kind of difference, up to this many open ones and this many closed ones are listed. The rest are only counted. */
-    private static final int MOST_LISTED = 2_000;
+    private static final int MAX_LISTED = 2_000;
 
     /** The columns of a {@link Total}. */
     enum Column {
@@ -40,9 +40,9 @@ final class Tally {
 
     private final Map<String, Map<Column, Sum>> sums = new TreeMap<>();
     private final Map<DifferenceKind, Kind> kinds = new EnumMap<>(DifferenceKind.class);
-    private long beforeSince;
-    private long notCompared;
-    private long afterLastRow;
+    private long refundsBeforeSince;
+    private long amountsNotCompared;
+    private long bookedAfterLastRow;
     private @Nullable Instant firstBooking;
 
     void add(Column column, Money amount) {
@@ -70,7 +70,7 @@ final class Tally {
             add(Column.CAME_BACK_IN_BOOKS, books.shown().amount());
         }
         if (!refund.here().getFirst().isComparableTo(books.shown().amount())) {
-            notCompared++;
+            amountsNotCompared++;
         }
         if (firstBooking == null || books.bookedAt().isBefore(firstBooking)) {
             firstBooking = books.bookedAt();
@@ -82,17 +82,17 @@ final class Tally {
         kind.count++;
         kind.openCount += difference.open() ? 1 : 0;
         List<Difference> listed = difference.open() ? kind.open : kind.others;
-        if (listed.size() < MOST_LISTED) {
+        if (listed.size() < MAX_LISTED) {
             listed.add(difference);
         }
     }
 
     void addAfterLastRow(int refunds) {
-        afterLastRow += refunds;
+        bookedAfterLastRow += refunds;
     }
 
     void leaveOut() {
-        beforeSince++;
+        refundsBeforeSince++;
     }
 
     /** When the oldest of the file's refunds was booked in our records; null if none was. */
@@ -120,6 +120,6 @@ final class Tally {
         });
         long open = counts.stream().mapToLong(Count::open).sum();
         return new Statement(
-                file, now, since, until, open, totals, counts, differences, beforeSince, afterLastRow, notCompared);
+                file, now, since, until, open, totals, counts, differences, refundsBeforeSince, bookedAfterLastRow, amountsNotCompared);
     }
 }
