@@ -372,6 +372,6 @@ public record RefundsProperties(
 
     /** Returns every validation error, each with its key and the fix; empty if the settings are valid. */
     public List<String> faults() {
-        return SettingsValidator.faults(this);
+        return SettingsValidator.validate(this);
     }
 }

@@ -24,7 +24,7 @@ final class SettingsValidator {
 
     private SettingsValidator() {}
 
-    static List<String> faults(RefundsProperties settings) {
+    static List<String> validate(RefundsProperties settings) {
         List<String> errors = new ArrayList<>(InstalledProviders.faults());
         require(errors, RefundsProperties.Db.isUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
         try (ValidatorFactory validators = Validation.byDefaultProvider()
