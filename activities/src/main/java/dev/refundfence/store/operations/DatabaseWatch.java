@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * Notices that the database may have lost commits, or that another has replaced it, and lets an operator decide how to
  * go on (docs/explanation/failover.md).
  *
- * <p>The <em>registry</em> is the record in Temporal of which database the namespace uses, its {@link Owner}. The
+ * <p>The <em>binding</em> ({@link Owner}) is Temporal's record of which database owns the namespace. The
  * <em>lease</em> is the time for which this process may send after a check; it is not a claim's lease. A
- * <em>challenge</em> is a flag in the registry by which an unadopted database asks whether the owner is still in use.
+ * <em>challenge</em> is a flag in the binding by which an unadopted database asks whether the owner is still in use.
  * An answer shows that this is a copy, and not a failover. A <em>witness</em> is a recent commit that an instance or
  * Temporal remembers, and that the database must still have. To <em>adopt</em> a database is to accept it although it
  * may have lost commits; the <em>epoch</em> counts the adoptions.
@@ -49,18 +49,18 @@ public final class DatabaseWatch {
     // This many answered challenges prove that the original database is still in use. One is not enough, because it may
     // come from an instance that is just moving to this server.
     private static final int ANSWERS_OF_A_LIVE_OWNER = 2;
-    private static final int REGISTRY_TRIES = 5;
+    private static final int BINDING_WRITE_TRIES = 5;
     private static final String NOT_PUBLISHED =
             "the transfer is stored, but Temporal has not counted it, so a failover could lose it unnoticed: repeat the request";
 
     private final Transactions transactions;
     private final Witnesses witnesses;
-    private final Owner.Registry registry;
+    private final Owner.Registry bindingStore;
     private final Settings settings;
 
     private @Nullable InstanceHeartbeats lastHeartbeats;
-    // The registry's record as this process last read or wrote it.
-    private @Nullable Owner lastOwner;
+    // The binding as this process last read or wrote it.
+    private @Nullable Owner lastBinding;
     private boolean lastWriteFailed;
     private int answersFromElsewhere;
     private long transfersSeen;
@@ -117,7 +117,7 @@ public final class DatabaseWatch {
     }
 
     /**
-     * The result of a check. {@code ours} describes this database, and {@code owner} the one in the registry, if any.
+     * The result of a check. {@code ours} describes this database, and {@code owner} the one in the binding, if any.
      */
     public record Finding(State state, Owner ours, @Nullable Owner owner) {
 
@@ -127,25 +127,25 @@ public final class DatabaseWatch {
         }
     }
 
-    public DatabaseWatch(Transactions transactions, Owner.Registry registry, Settings settings) {
+    public DatabaseWatch(Transactions transactions, Owner.Registry bindingStore, Settings settings) {
         this.transactions = transactions;
         this.witnesses = transactions.witnesses();
-        this.registry = registry;
+        this.bindingStore = bindingStore;
         this.settings = settings;
     }
 
     /**
-     * Compares the database with what this process remembers and with the registry, leaves a heartbeat in both, and
-     * renews the lease. If the registry is unavailable, this still checks the database, and then throws without
+     * Compares the database with what this process remembers and with the binding, leaves a heartbeat in both, and
+     * renews the lease. If Temporal is unavailable, this still checks the database, and then throws without
      * renewing the lease.
      */
     public synchronized Finding check() {
         long started = System.nanoTime();
         witnesses.watchedBy(this::publishTransfers);
-        Owner before = lastOwner;
+        Owner before = lastBinding;
         Owner.Entry entry;
         try {
-            entry = registry.read();
+            entry = bindingStore.read();
         } catch (Owner.UnavailableException away) {
             checkDatabase(null);
             throw away;
@@ -177,18 +177,18 @@ public final class DatabaseWatch {
         return found;
     }
 
-    /** Replaces the registry's record. Returns false if another instance has written first, which is no failure. */
+    /** Replaces the binding. Returns false if another instance has written first, which is no failure. */
     private boolean write(Owner.Entry entry, Owner next) {
         lastWriteFailed = true;
-        boolean written = registry.replace(entry, next);
+        boolean written = bindingStore.replace(entry, next);
         lastWriteFailed = false;
         if (written) {
-            lastOwner = next;
+            lastBinding = next;
         }
         return written;
     }
 
-    // Sets the challenge in the registry. While it stands, no instance of the other database renews its lease. So those
+    // Sets the challenge in the binding. While it stands, no instance of the other database renews its lease. So those
     // instances can confirm cancels for at most one more lease, and the end of that time is stored.
     private void challenge(Owner.Entry entry, Owner owner) {
         Owner challenge = owner.challenge(transfersSeen);
@@ -202,7 +202,7 @@ public final class DatabaseWatch {
     }
 
     /**
-     * Compares the database with {@code entry}, and remembers the result. It is null if the registry is unavailable.
+     * Compares the database with {@code entry}, and remembers the result. It is null if Temporal is unavailable.
      */
     private Finding checkDatabase(Owner.@Nullable Entry entry) {
         Heartbeat heartbeat = witnesses.nextHeartbeat();
@@ -226,7 +226,7 @@ public final class DatabaseWatch {
             return found;
         }
         lastHeartbeats = others;
-        lastOwner = entry == null ? lastOwner : entry.owner();
+        lastBinding = entry == null ? lastBinding : entry.owner();
         witnesses.confirm(heartbeat, found.ours().epoch());
         if (entry != null && others.allHaveChecked()) {
             witnesses.allHaveChecked(others.serverStart());
@@ -271,8 +271,8 @@ public final class DatabaseWatch {
             }
             identity.save();
         }
-        boolean answeredElsewhere = lastOwner != null
-                && lastOwner.challenged()
+        boolean answeredElsewhere = lastBinding != null
+                && lastBinding.challenged()
                 && owner != null
                 && !owner.challenged()
                 && !identity.hasHeartbeat(owner);
@@ -305,9 +305,9 @@ public final class DatabaseWatch {
 
     private void publishTransfers() {
         try {
-            for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
+            for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
                 Finding found = check();
-                Owner now = registry.read().owner();
+                Owner now = bindingStore.read().owner();
                 if (!found.isOurs() || now == null) {
                     break;
                 }
@@ -322,15 +322,15 @@ public final class DatabaseWatch {
     }
 
     /**
-     * Called at shutdown. Copies a last heartbeat to the registry, so that a loss of this process's last commits would
+     * Called at shutdown. Copies a last heartbeat to the binding, so that a loss of this process's last commits would
      * be noticed. Then marks this instance as gone, even if that copy failed, so that no instance waits for it after a
      * restart of the server.
      */
     public synchronized void leave() {
         try {
-            for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
+            for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
                 // If another instance has written first, its heartbeat may be older than this process's last commit.
-                if (check().ours().equals(lastOwner)) {
+                if (check().ours().equals(lastBinding)) {
                     break;
                 }
             }
@@ -427,8 +427,8 @@ public final class DatabaseWatch {
      * @throws TransfersLostException while fewer transfers are recorded than there were, and without {@code transfersChecked}
      */
     public synchronized State adopt(By by, boolean transfersChecked) {
-        for (int tries = 0; tries < REGISTRY_TRIES; tries++) {
-            Owner.Entry entry = registry.read();
+        for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
+            Owner.Entry entry = bindingStore.read();
             Finding found = checkDatabase(entry);
             if (found.state() != State.UNADOPTED && found.state() != State.QUESTIONED) {
                 return found.state();
@@ -443,7 +443,7 @@ public final class DatabaseWatch {
             Owner ours = found.ours();
             long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
             Owner next = new Owner(ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
-            // Write the registry first. Then every lease on another server ends before the time that the database
+            // Write the binding first. Then every lease on another server ends before the time that the database
             // records as the end of the loss.
             if (write(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
                 obstacleInDatabase = null;

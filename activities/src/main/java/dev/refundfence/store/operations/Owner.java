@@ -30,7 +30,7 @@ public record Owner(
     /** The result of a read. {@code owner} is null if none is recorded; {@code version} is for compare-and-set. */
     public record Entry(@Nullable Owner owner, @Nullable Object version) {}
 
-    /** The registry cannot be read or written. */
+    /** The binding cannot be read or written. */
     public static final class UnavailableException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
