@@ -33,7 +33,7 @@ class EventsController {
         this.events = events;
     }
 
-    /** {@code passedOver} counts the events that are unknown or not dead. */
+    /** {@code passedOver} counts the ids that were skipped, because the event is unknown or not dead. */
     record Redriven(int redriven, int passedOver) {}
 
     /**
@@ -57,7 +57,7 @@ class EventsController {
         return OperatorPage.of(items, pageSize, last -> cursorOf(last).text());
     }
 
-    /** Sends dead events again. Ids that are unknown or not dead are passed over. */
+    /** Retries the delivery of dead events, whose retries had run out. Ids that are unknown or not dead are skipped. */
     @PostMapping("/redrive")
     Redriven redriveEvents(@RequestBody(required = true) RedriveBody body, Principal operator) {
         List<String> wanted = body.events();

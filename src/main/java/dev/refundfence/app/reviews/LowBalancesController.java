@@ -28,7 +28,7 @@ class LowBalancesController {
     }
 
     /**
-     * The reason for sending the refunds again.
+     * The report of a top-up, after which the waiting refunds are sent again.
      *
      * @param reason Why, in at most 500 characters, such as the reference of the bank transfer.
      */

@@ -46,7 +46,7 @@ class PaymentReviewController {
         this.content = content;
     }
 
-    /** {@code resolutions}: those about the payment itself, the oldest first. */
+    /** {@code resolutions}: the decisions about the payment itself rather than one of its refunds, the oldest first. */
     record PaymentAnswer(
             Balance payment,
             List<RefundDetails.Resolved> resolutions,

@@ -33,9 +33,10 @@ class ProvidersController {
     }
 
     /**
-     * {@code account} comes from this instance's configuration; null if the provider is no longer configured.
-     * {@code silentSince} is null unless sends wait for an approver to say whether the database was restored since then.
-     * {@code changedBy} and {@code changedAt} say who paused or resumed sends last, or else who set the first rate limit, and when.
+     * A provider's controls. {@code account} comes from this instance's configuration; null if the provider is no longer configured.
+     * {@code silentSince} is the start of a gap in the database's heartbeats, after which sends wait until an approver says whether the
+     * database was restored; null if there is none. {@code changedBy} and {@code changedAt} say who last paused or resumed sends, or else
+     * who set the first rate limit, and when.
      */
     record ControlsResponse(
             String provider,

@@ -44,13 +44,13 @@ class RunsController {
     }
 
     /**
-     * The request for a new run.
+     * The request to restart a refund's workflow.
      *
      * @param reason Why, in at most 500 characters.
      */
     record UnwedgeBody(@Nullable String reason) {}
 
-    /** {@code ended}: whether there was a run. */
+    /** {@code ended}: whether the refund had a workflow run, which was terminated. */
     record Unwedged(String operationKey, boolean ended) {}
 
     /**
@@ -88,7 +88,7 @@ class RunsController {
         }
     }
 
-    /** Returns whether there was a run. {@code why} is recorded in its history. */
+    /** Terminates the refund's workflow run, and returns whether there was one. {@code why} is recorded in Temporal's history. */
     private boolean terminate(RefundKey key, String why) {
         try {
             client.newUntypedWorkflowStub(WorkflowIds.of(key)).terminate(why);

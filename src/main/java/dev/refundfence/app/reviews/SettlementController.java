@@ -45,11 +45,11 @@ class SettlementController {
     record Explained(String status) {}
 
     /**
-     * Takes a provider's settlement file and compares it with our records. The body is the file as it was downloaded,
-     * with {@code Content-Type: text/csv}.
+     * Takes a provider's settlement file and compares it with our records. The body is the file as it was downloaded, with
+     * {@code Content-Type: text/csv}.
      *
      * @param name The file's name, for display.
-     * @param force Whether to take a file that is doubted. Its statement records that.
+     * @param force Whether to accept a file that seems to be cut off or to belong to another account. Its statement records that.
      * @param refunds The number of refunds in the provider's summary. A file with another number is refused.
      */
     @PostMapping("/{provider}")
@@ -92,7 +92,7 @@ class SettlementController {
         return settlements.statement(OperatorPage.number("id", id), since);
     }
 
-    /** Records why an open difference needs nothing more. */
+    /** Closes an open difference with the operator's explanation. It changes no amount. */
     @PostMapping("/{id}/explanations")
     Explained explainDifference(
             @PathVariable String id, @RequestBody(required = true) ExplanationBody body, Principal operator) {

@@ -52,7 +52,7 @@ record StandingAnswer(
                 standing.effect());
     }
 
-    /** {@code code} and {@code detail} are those of the refusal that it would get; null if it may be taken. */
+    /** A resolution that applies. {@code code} and {@code detail} say why it would be refused now; null if it is allowed. */
     record Choice(
             String resolution,
             boolean needsApproval,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an operator decides on: the facts about a refund or a payment, and the choices that they leave.
  *
- * @param version a digest of these facts, which a decision must repeat
+ * @param version a digest of these facts, which a proposal must quote so that it is refused if they have changed
  * @param choices the resolutions that apply, the safest first
  * @param outflows those that pay the refund, or all of the payment; the oldest first
  * @param suspects the other outflows that may have paid the refund's debt; {@code already_paid} names a confirmed one

@@ -67,7 +67,7 @@ public record Statement(
      *
      * @param name a {@link DifferenceKind#word}
      * @param open false if it is explained, not due yet, or a return that our records have too
-     * @param digest changes with the facts of the difference, so that an explanation covers no later ones
+     * @param digest changes with the facts of the difference, so that an explanation lapses when they change
      * @param isReturn whether what is absent from the files is the refund's return
      * @param line the refund's row in the file; null if the file does not have it
      * @param inFile the amount; null with {@code line}

@@ -113,8 +113,7 @@ public final class Statements {
     }
 
     /**
-     * Records why a difference needs nothing more, in every statement of the account. Books nothing. The first
-     * explanation stays.
+     * Closes a difference in every statement of the account with an operator's explanation. It changes no amount, and cannot be replaced.
      *
      * @param digest the {@link Difference#digest} that the operator saw
      * @param reason at most 500 characters
