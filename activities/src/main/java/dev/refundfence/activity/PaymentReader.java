@@ -113,7 +113,7 @@ public final class PaymentReader {
             RefundedTotal total = Objects.requireNonNull(shown.total(), "the adapter must show the total");
             return inbox.totals().count(query, shown.captured(), total)
                     ? new PaymentResult(new PaymentRead.Shown(
-                            shown.captured(), shown.unsupported(), false, PaymentRead.Refunds.EXPLAINED, null, total))
+                            shown.captured(), shown.unsupported(), false, PaymentRead.Refunds.EXPLAINED, null, total, PaymentRead.Split.NONE))
                     : result;
         }
         // The list of a read that broke off may have an entry that is no refund.

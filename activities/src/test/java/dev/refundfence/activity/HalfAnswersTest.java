@@ -41,7 +41,7 @@ class HalfAnswersTest extends ReadablePayment {
     void a_total_above_the_list_counts_until_operators_dismiss_it() {
         var total = new PaymentHint(List.of(provider.name), new Money(2_000, "EUR"));
         answer = new PaymentRead.Shown(
-                new Money(OnePayment.CAPTURED, "EUR"), null, false, PaymentRead.Refunds.UNEXPLAINED, total);
+                new Money(OnePayment.CAPTURED, "EUR"), null, false, PaymentRead.Refunds.UNEXPLAINED, total, null, PaymentRead.Split.NONE);
         turn(books.accept(1_000));
         assertThat(books.entries()).containsExactly("reported 2000");
 

@@ -31,7 +31,7 @@ class ListedPaymentTest {
     private final DashboardProvider provider = new DashboardProvider("listed") {
         @Override
         public ProviderResult send(CallOrder order) {
-            return new ProviderResult(new Declined("refused"), new Reply("400", null, "{}", null, null, hint));
+            return new ProviderResult(new Declined("refused"), new Reply("400", null, "{}", null, null, hint, null));
         }
 
         @Override

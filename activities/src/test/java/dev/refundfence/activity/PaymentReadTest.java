@@ -64,7 +64,7 @@ class PaymentReadTest {
         @Override
         public ProviderResult send(CallOrder order) {
             if (refusesAsRefunded) {
-                var reply = new Reply("400", null, "{}", null, null, new PaymentHint(List.of(), null));
+                var reply = new Reply("400", null, "{}", null, null, new PaymentHint(List.of(), null), null);
                 return new ProviderResult(new ProviderOutcome.Declined("already_refunded"), reply);
             }
             return losesRequests ? silence() : super.send(order);

@@ -123,7 +123,7 @@ abstract class ReadablePayment {
                 return found;
             }
             ProviderEvent told = found.reports().getFirst();
-            var reply = new Reply("found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind));
+            var reply = new Reply("found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind), null);
             return ProviderResult.found(
                     id, new ProviderEvent(told.id(), told.about(), told.meaning(), reply, told.refund()));
         }

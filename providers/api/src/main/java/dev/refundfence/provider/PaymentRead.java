@@ -39,39 +39,18 @@ public sealed interface PaymentRead {
             Split split)
             implements PaymentRead {
 
-        /** For a payment that is shared with no seller. */
-        public Shown(
-                Money captured,
-                @Nullable String unsupported,
-                boolean disputeOpen,
-                Refunds refunds,
-                @Nullable PaymentHint hint,
-                @Nullable RefundedTotal total) {
-            this(captured, unsupported, disputeOpen, refunds, hint, total, Split.NONE);
-        }
-
-        /** For a provider that lists refunds with their keys. */
-        public Shown(
-                Money captured,
-                @Nullable String unsupported,
-                boolean disputeOpen,
-                Refunds refunds,
-                @Nullable PaymentHint hint) {
-            this(captured, unsupported, disputeOpen, refunds, hint, null);
-        }
-
         /**
          * For a provider without idempotency keys. The application compares the total with its own records.
          *
          * @param amount the payment's amount, even if it is not captured yet
          */
         public Shown(Money amount, RefundedTotal total) {
-            this(amount, null, false, Refunds.UNEXPLAINED, null, total);
+            this(amount, null, false, Refunds.UNEXPLAINED, null, total, Split.NONE);
         }
 
-        /** For a provider that lists refunds with their keys, when there is no hint. */
+        /** For a provider that lists refunds with their keys, when there is no hint and no split. */
         public Shown(Money captured, @Nullable String unsupported, boolean disputeOpen, Refunds refunds) {
-            this(captured, unsupported, disputeOpen, refunds, null);
+            this(captured, unsupported, disputeOpen, refunds, null, null, Split.NONE);
         }
     }
 

@@ -34,25 +34,14 @@ public record Reply(
         reason = reason == null || reason.isBlank() ? null : Bounded.text(reason.strip(), REASON_LENGTH);
     }
 
-    /** A reply without a reason. */
-    public Reply(
-            String statusWord,
-            @Nullable Money amount,
-            String payload,
-            @Nullable String providerRefundId,
-            @Nullable String bankReference,
-            @Nullable PaymentHint hint) {
-        this(statusWord, amount, payload, providerRefundId, bankReference, hint, null);
-    }
-
-    /** A reply that says nothing about the rest of the payment. */
+    /** A reply without a hint or a reason. */
     public Reply(
             String statusWord,
             @Nullable Money amount,
             String payload,
             @Nullable String providerRefundId,
             @Nullable String bankReference) {
-        this(statusWord, amount, payload, providerRefundId, bankReference, null);
+        this(statusWord, amount, payload, providerRefundId, bankReference, null, null);
     }
     /** A reply without a refund id or bank reference. */
     public Reply(String statusWord, @Nullable Money amount, String payload) {

@@ -94,26 +94,26 @@ public record ShownRefund(
     }
 
     /** Like {@link #event(String, String)}, with the {@link ReportedRefund#madeBy} time; null if that is unknown. */
-    public ProviderEvent event(String eventId, String payload, @Nullable Instant madeBy) {
+    public ProviderEvent event(String eventId, String payload, @Nullable Instant createdNoLaterThan) {
         return new ProviderEvent(
                 eventId,
                 new ProviderEvent.About(providerKey, id),
                 this::comparedWith,
                 reply(payload),
-                id == null ? null : new ReportedRefund(id, List.of(providerPaymentId), amount, status, madeBy));
+                id == null ? null : new ReportedRefund(id, List.of(providerPaymentId), amount, status, createdNoLaterThan));
     }
 
     /** This refund as an entry of its payment's list. It must have an id and an amount. Its time may be null. */
-    public Listing.ListedRefund listed(CallOrder call, String payload, @Nullable Instant madeAt) {
+    public Listing.ListedRefund listed(CallOrder call, String payload, @Nullable Instant createdAt) {
         String name = Objects.requireNonNull(id);
         return new Listing.ListedRefund(
                 name,
                 providerKey,
                 Objects.requireNonNull(amount),
-                madeAt,
+                createdAt,
                 comparedWith(call),
                 reply(payload),
-                event(name, payload, madeAt));
+                event(name, payload, createdAt));
     }
 
     private Reply reply(String payload) {

@@ -86,7 +86,7 @@ final class EcPayGateway extends HttpGateway {
                     confirmGwsr(trade, registered)
                             ? shown
                             : new PaymentRead.Shown(
-                                    shown.captured(), UNCONFIRMED, false, shown.refunds(), null, shown.total()));
+                                    shown.captured(), UNCONFIRMED, false, shown.refunds(), null, shown.total(), PaymentRead.Split.NONE));
         } catch (UnreadPaymentException unconfirmed) {
             return new PaymentResult(new PaymentRead.NoAnswer(unconfirmed.notSent()));
         }

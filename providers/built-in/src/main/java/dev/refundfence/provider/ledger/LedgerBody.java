@@ -114,7 +114,7 @@ record LedgerBody(Json json, String text) {
                 payload(),
                 string("tx_id").isEmpty() ? null : string("tx_id"),
                 null,
-                hint);
+                hint, null);
     }
 
     private @Nullable Money refunded() {

@@ -100,7 +100,7 @@ final class LedgerReplies {
                         reported(entry, body.eventTime()));
     }
 
-    private static @Nullable ReportedRefund reported(LedgerEntry entry, @Nullable Instant madeBy) {
+    private static @Nullable ReportedRefund reported(LedgerEntry entry, @Nullable Instant createdNoLaterThan) {
         if (!entry.op().equals("REFUND") || !LedgerGateway.isTxId(entry.txId())) {
             return null;
         }
@@ -112,7 +112,7 @@ final class LedgerReplies {
                 payment.length() <= ReportedRefund.LONGEST_ID ? List.of(payment) : List.of(),
                 Money.isCurrency(entry.currency()) ? new Money(minor, entry.currency()) : null,
                 status,
-                madeBy);
+                createdNoLaterThan);
     }
 
     private static ReportedRefund.Status status(LedgerEntry entry) {

@@ -177,7 +177,7 @@ final class MollieGateway extends HttpGateway {
                     && remainsTooLittle(payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
             Refunds verdict =
                     (complete && !stopsTransfer) || judged == Refunds.INCLUDE_THIS_ONE ? judged : Refunds.UNEXPLAINED;
-            read = new PaymentRead.Shown(captured, null, false, verdict, verdict == Refunds.UNEXPLAINED ? total : null);
+            read = new PaymentRead.Shown(captured, null, false, verdict, verdict == Refunds.UNEXPLAINED ? total : null, null, PaymentRead.Split.NONE);
         } catch (UnreadPaymentException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), total);
         }

@@ -173,7 +173,7 @@ final class MollieReplies {
     private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
         Json body = Json.of(reply.body());
         String evidence = body.keeping("status", "title", "field");
-        return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint))
+        return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint, null))
                 .withReason(body.string("detail"));
     }
 }

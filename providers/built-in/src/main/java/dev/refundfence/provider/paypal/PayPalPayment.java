@@ -170,7 +170,7 @@ final class PayPalPayment {
                 null,
                 isHeld(capture) || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 verdict,
-                verdict == Refunds.UNEXPLAINED ? totalHint : null);
+                verdict == Refunds.UNEXPLAINED ? totalHint : null, null, PaymentRead.Split.NONE);
     }
 
     /** The capture's refunds in its order; null if there is no order, or PayPal does not show it to us. */

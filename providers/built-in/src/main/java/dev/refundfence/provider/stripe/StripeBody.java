@@ -293,8 +293,8 @@ record StripeBody(Json json, String text) {
         StripeEntry refund = entry();
         String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
         return refund == null
-                ? new Reply(status, null, payload(), null, null, hint)
-                : new Reply(Bounded.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint);
+                ? new Reply(status, null, payload(), null, null, hint, null)
+                : new Reply(Bounded.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint, null);
     }
 
     private @Nullable String bankReference() {

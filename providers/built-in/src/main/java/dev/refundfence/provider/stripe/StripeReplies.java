@@ -84,13 +84,13 @@ final class StripeReplies {
         }
         // Stripe gives the time in whole seconds, and it is not rounded up. A refund from the very second in which we
         // booked ours thus counts as the earlier one, and opens a case for operators.
-        Instant madeBy = refund.madeAt();
+        Instant createdNoLaterThan = refund.madeAt();
         return new ProviderEvent(
                 id,
                 new ProviderEvent.About(refund.providerKey(), refund.id()),
                 refund.shown()::comparedWith,
                 object.reply("no_status", hint),
-                new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state(), madeBy));
+                new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state(), createdNoLaterThan));
     }
 
     /** Interprets the reply to a request for any refund by its id. */
