@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #SILENT}.
  *
+ * <p>Immutable: each {@code with} method returns a copy with one part replaced.
+ *
  * <p>Each part throws {@link IllegalArgumentException} for an impossible value, and names the field by its key under
  * {@code refunds.providers.<name>.contract}. The values of the shipped providers are in
  * {@code docs/reference/provider-contracts.md}.
@@ -67,32 +69,26 @@ public record ProviderContract(
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 1),
             new Terms(false, false, Map.of()));
 
-    /** A copy with this key promise. */
     public ProviderContract with(KeyPromise promised) {
         return new ProviderContract(promised, lookup, timeLimits, wire, terms, account);
     }
 
-    /** A copy with this look-up promise. */
     public ProviderContract with(LookupPromise promised) {
         return new ProviderContract(key, promised, timeLimits, wire, terms, account);
     }
 
-    /** A copy with these time limits. */
     public ProviderContract with(TimeLimits promised) {
         return new ProviderContract(key, lookup, promised, wire, terms, account);
     }
 
-    /** A copy with these time-outs and this rate limit. */
     public ProviderContract with(Wire promised) {
         return new ProviderContract(key, lookup, timeLimits, promised, terms, account);
     }
 
-    /** A copy with these terms. */
     public ProviderContract with(Terms promised) {
         return new ProviderContract(key, lookup, timeLimits, wire, promised, account);
     }
 
-    /** A copy with these terms of the account. */
     public ProviderContract with(AccountTerms promised) {
         return new ProviderContract(key, lookup, timeLimits, wire, terms, promised);
     }

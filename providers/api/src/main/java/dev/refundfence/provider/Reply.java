@@ -48,12 +48,10 @@ public record Reply(
         this(statusWord, amount, payload, null, null);
     }
 
-    /** A copy with this hint. */
     public Reply with(PaymentHint other) {
         return new Reply(statusWord, amount, payload, providerRefundId, bankReference, other, reason);
     }
 
-    /** A copy with this reason. */
     public Reply withReason(String text) {
         return new Reply(statusWord, amount, payload, providerRefundId, bankReference, hint, text);
     }

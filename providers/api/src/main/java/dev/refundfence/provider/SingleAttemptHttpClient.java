@@ -159,7 +159,6 @@ public final class SingleAttemptHttpClient {
     /** Reads a reply's body, and aborts the exchange if the body exceeds a size limit. */
     private static final class BoundedBody implements BodySubscriber<byte[]> {
 
-        /** The body was larger than allowed. */
         static final class TooLarge extends IOException {
 
             private static final long serialVersionUID = 1L;

@@ -52,7 +52,6 @@ public final class PlainReport extends Report {
         }
     }
 
-    /** Recognises and opens such a file. */
     public static final class Format extends ReportFormat {
 
         public Format() {

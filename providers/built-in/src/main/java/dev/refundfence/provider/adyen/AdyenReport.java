@@ -116,7 +116,6 @@ public final class AdyenReport extends Report {
         return row.text(column).contains("/") ? AdyenGateway.key(row.text(column)) : Fields.key(row, column);
     }
 
-    /** Recognises and opens such a file. */
     public static final class Format extends ReportFormat {
 
         public Format() {

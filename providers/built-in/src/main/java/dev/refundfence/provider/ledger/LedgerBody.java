@@ -155,7 +155,6 @@ record LedgerBody(Json json, String text) {
             String currency,
             long refundedMinor) {
 
-        /** The requested amount. */
         Money amount() {
             return new Money(amountMinor, currency);
         }

@@ -63,7 +63,6 @@ public final class LedgerContract {
 
     private LedgerContract() {}
 
-    /** The contract with the default time-outs. */
     public static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)

@@ -116,7 +116,6 @@ public final class PayPalReport extends Report {
         return null;
     }
 
-    /** Recognises and opens such a file. */
     public static final class Format extends ReportFormat {
 
         public Format() {

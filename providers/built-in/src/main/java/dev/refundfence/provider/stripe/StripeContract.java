@@ -49,7 +49,6 @@ public final class StripeContract {
 
     private StripeContract() {}
 
-    /** The contract with the default time-outs. */
     public static final ProviderContract USUAL = ProviderContract.SILENT
             .with(KEY)
             .with(LOOKUP)

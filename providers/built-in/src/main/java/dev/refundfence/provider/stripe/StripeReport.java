@@ -129,7 +129,6 @@ public final class StripeReport extends Report {
                 at);
     }
 
-    /** Recognises and opens such a file. */
     public static final class Format extends ReportFormat {
 
         public Format() {
