@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param amount what the provider says it refunded; null if it does not say
  * @param payload the body without secrets and personal data, truncated. Only a webhook that we do not understand is
  *     kept whole
- * @param providerRefundId the refund in the reply, even if it does not match our order; null if none
+ * @param providerRefundId the refund in the reply, even if it does not match what we sent; null if none
  * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none
  * @param hint what the reply says about other money that has left the payment; null if nothing
  * @param reason the provider's own sentence about a refusal, a failure or an error; null if it gave none. A blank one
