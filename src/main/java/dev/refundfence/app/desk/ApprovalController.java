@@ -34,7 +34,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Shows the refunds that are held for approval, as they would be sent. Their proposals are decided like any other. */
+/**
+ * The Approvals pages, where a second operator approves or rejects refunds that are held before their first send. Each
+ * approval is a proposal, which {@link ReviewService} decides like any other.
+ */
 @Controller
 class ApprovalController {
 
@@ -58,11 +61,11 @@ class ApprovalController {
     }
 
     /**
-     * A refund that awaits its approval, as it would be sent.
+     * A refund that awaits its approval.
      *
-     * @param reason the free text of whoever asked; null if none
-     * @param requestedBy the operator who asked; null if its caller did
-     * @param other the money that the effect in {@code seen} names
+     * @param reason the requester's free text; null if none
+     * @param requestedBy the operator who requested the refund; null if its caller did
+     * @param other the payment's other refunds and outside money, of which the approver is warned
      */
     record Waiting(
             RefundDetails.Refund refund,
@@ -72,16 +75,19 @@ class ApprovalController {
             OtherMoney other,
             Seen seen) {}
 
-    /** What a page showed of a refund. */
+    /**
+     * The proposal that a page has shown. The form sends it back, and the approval is refused if the proposal's effect
+     * has changed since.
+     */
     record Seen(String scope, String key, long proposal, String effect) {
 
-        /** A malformed value names the proposal 0, which does not exist. */
+        /** Parses {@link #value}. A malformed text gives the proposal id 0, which does not exist and so is refused. */
         static Seen read(String value) {
             String[] parts = (value + "///").split("/", -1);
             return new Seen(parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
         }
 
-        /** As a form carries it. */
+        /** The value of the form's checkbox or hidden field. */
         public String value() {
             return scope + "/" + key + "/" + proposal + "/" + effect;
         }
@@ -147,9 +153,10 @@ class ApprovalController {
         return "approval";
     }
 
-    /** Null unless that refund is held for an approval. */
+    /** Null unless the refund is held for an approval. */
     private @Nullable Waiting waiting(RefundKey key) {
-        // First, so that an approval is never bound to newer facts than the page shows.
+        // Read before the details. If the refund changes in between, the form carries the older effect and is refused,
+        // so nobody approves facts that the page did not show.
         Standing standing = resolutions.standing(new Subject.OfRefund(key));
         RefundDetails details = refunds.details(key);
         if (standing == null
@@ -183,7 +190,7 @@ class ApprovalController {
                 form, false, user, redirect, seen -> service.reject(seen.proposal(), reason.strip(), user.name()));
     }
 
-    /** Each refund is decided by itself, so one refusal does not stop the others. */
+    /** Approves or rejects the selected refunds. Each is decided by itself, so one refusal does not stop the others. */
     private static String decide(
             HttpServletRequest form,
             boolean approves,

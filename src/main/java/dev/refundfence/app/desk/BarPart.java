@@ -1,11 +1,12 @@
 package dev.refundfence.app.desk;
 
 /**
- * One coloured part of a horizontal bar, such as what was given back of a payment, or the paid lines of a batch.
+ * One coloured part of a horizontal bar, such as what was refunded of a payment, or the paid lines of a batch.
  *
- * @param label the key of its name
- * @param style its class in the style sheet
- * @param size what the bar measures: minor units, or lines
- * @param start its place in the bar, and {@code width}, in percent
+ * @param label the message key of the part's name
+ * @param style its CSS class
+ * @param size the quantity that it stands for: minor units, or lines
+ * @param start where it begins, in percent of the bar
+ * @param width in percent of the bar
  */
 record BarPart(String label, String style, long size, double start, double width) {}

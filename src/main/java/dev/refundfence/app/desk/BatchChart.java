@@ -14,11 +14,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws a started batch: a bar of its lines by outcome, and a plot of its ended refunds over time in a box of 240 by 40 units. The plot
- * reaches from the start to the expected end, and its top is all payable lines. Templates call the public methods.
+ * The charts of a started batch: a bar of its lines by outcome, and an SVG plot of 240 by 40 units that shows its ended
+ * refunds over time. The plot's x axis runs from the start to the expected end, and its y axis up to the number of
+ * payable lines. Templates call the public methods.
  *
- * @param points not empty
- * @param expectedEnd null if none can be estimated
+ * @param points the counts over time; not empty
+ * @param expectedEnd null if no end can be estimated
  */
 record BatchChart(
         Progress progress, List<Point> points, @Nullable Instant expectedEnd) {
@@ -26,7 +27,7 @@ record BatchChart(
     private static final double WIDTH = 240;
     private static final double HEIGHT = 40;
 
-    // What has ended grows from the left.
+    // The order of the bar's parts. Ended refunds come first, so that the bar fills from the left.
     private static final List<Outcome> ORDER = List.of(
             Outcome.PAID,
             Outcome.FAILED,
@@ -36,7 +37,7 @@ record BatchChart(
             Outcome.SKIPPED,
             Outcome.REFUSED);
 
-    /** The outcomes that at least one line has. */
+    /** One part of the bar for each outcome that at least one line has. */
     public List<BarPart> parts() {
         List<BarPart> parts = new ArrayList<>();
         double start = 0;
@@ -85,17 +86,17 @@ record BatchChart(
         return Objects.requireNonNullElse(expectedEnd, points.getLast().at());
     }
 
-    /** The corners of the area under the paid refunds. */
+    /** The points of the SVG polygon under the curve of paid refunds. */
     public String paidArea() {
         return area(Point::paid);
     }
 
-    /** The corners of the area under all ended refunds, which the paid ones cover in part. */
+    /** The points of the SVG polygon under the curve of all ended refunds. The paid area is drawn over it. */
     public String endedArea() {
         return area(point -> point.paid() + point.unpaid());
     }
 
-    /** The line from now to the expected end, where no line waits any more. */
+    /** The points of the SVG line from now to the expected end, when all waiting lines will have ended. */
     public String forecast() {
         Point now = points.getLast();
         int ended = now.paid() + now.unpaid();

@@ -54,7 +54,10 @@ class BatchPagesController {
         this.providers = providers;
     }
 
-    /** A batch's refunds that need a person for one cause. {@code form}: where the user can decide them together, or null. */
+    /**
+     * A batch's refunds that need an operator for the same cause. {@code form} is the address of the page that decides
+     * them together; null if the user has none.
+     */
     record Group(String cause, int count, @Nullable String form) {
 
         static Group of(BatchReports.Group group, long batch, CurrentUser user) {
@@ -78,7 +81,7 @@ class BatchPagesController {
         return "batches";
     }
 
-    /** The page of a batch that is being checked or paid refreshes itself, unless it is {@code still}. */
+    /** Shows a batch. While it is being checked or paid the page refreshes itself, unless {@code still} is set. */
     @GetMapping("/desk/batch")
     ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
         Batch batch = find(id);
@@ -93,7 +96,10 @@ class BatchPagesController {
         return page;
     }
 
-    /** The figures alone, so that a form keeps what was typed. Another stage has other forms, so then the whole page is loaded again. */
+    /**
+     * Answers the page's polling with only the figures, so that its forms keep what was typed. If the batch's state is
+     * no longer the one {@code seen}, the forms are outdated too, and htmx is told to reload the whole page.
+     */
     @GetMapping("/desk/batch/progress")
     ModelAndView refresh(
             @RequestParam long id, @RequestParam String seen, CurrentUser user, HttpServletResponse response) {
@@ -168,7 +174,7 @@ class BatchPagesController {
         return "batch-lines";
     }
 
-    /** {@code repeatsMeant}: whether the approver has confirmed the lines that look like a repeated run. */
+    /** {@code repeatsMeant} is the checkbox by which the approver confirms lines that look like a repeated run. */
     @PostMapping("/desk/batch/approve")
     String approve(
             @RequestParam long id,
@@ -189,7 +195,10 @@ class BatchPagesController {
         return tell(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
     }
 
-    /** {@code seen}: when the pause that the page showed began. A later pause may have a cause that the user does not know. */
+    /**
+     * {@code seen} is the start of the pause that the page showed. A later pause is not lifted, because the user has
+     * not seen its cause.
+     */
     @PostMapping("/desk/batch/resume")
     String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
         Batch batch = find(id);
@@ -220,7 +229,10 @@ class BatchPagesController {
         return progress("batch-cancel", find(id), user);
     }
 
-    /** {@code started}: whether the confirmation was that of a started batch, whose cancelled lines need new keys. */
+    /**
+     * {@code started} says whether the batch had started when the user read the confirmation page. If it has started
+     * since, the page is shown again, because a cancel then has other consequences.
+     */
     @PostMapping("/desk/batch/cancel")
     String cancel(
             @RequestParam long id,
@@ -236,7 +248,7 @@ class BatchPagesController {
         return tell(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
     }
 
-    /** {@code done}: null if the batch's page says enough. */
+    /** Shows a refusal or else the message {@code done}, if there is one, and returns to the batch's page. */
     private static String tell(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
         if (answer instanceof Answer.Refused refused) {
             Notice.refused(redirect, message("obstacle." + refused.obstacle().word()));

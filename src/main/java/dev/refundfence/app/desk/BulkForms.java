@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.HtmlUtils;
 
-/** Lists what can be decided together, by cause. Thread-safe. */
+/** Builds the forms in which an operator decides many inbox entries of one cause together. Thread-safe. */
 @Component
 final class BulkForms {
 
@@ -43,7 +43,7 @@ final class BulkForms {
     static final String EVENTS = "events";
 
     static final int MOST_ROWS = 100;
-    // Of all rows, as HTML. Keeps the page under 150 KB.
+    // The limit for the HTML of all rows together, which keeps the page under 150 KB.
     private static final int MOST_BYTES = 130_000;
 
     private static final Set<String> SHOWN_BY_PROVIDER = Set.of(
@@ -67,15 +67,15 @@ final class BulkForms {
     }
 
     /**
-     * A form for many.
+     * A list of entries with checkboxes, and the decision to apply to them.
      *
-     * @param kind {@code decide}, {@code approve}, or the cause whose entries it clears
-     * @param choices empty unless resolutions are proposed
-     * @param isFull whether more may wait
+     * @param kind {@code decide}, {@code approve}, or the cause whose entries the form clears
+     * @param choices the resolutions on offer; empty unless the kind is {@code decide}
+     * @param isFull whether the list is cut off, so that more entries may wait
      */
     record BulkForm(String kind, List<Row> rows, List<Choice> choices, boolean isFull) {
 
-        /** Lists the first rows, as many as fit. */
+        /** Keeps only as many of the first rows as fit into the page's size limit. */
         BulkForm(String kind, List<Row> rows, List<Choice> choices) {
             this(
                     kind,
@@ -99,7 +99,7 @@ final class BulkForms {
             return (kind.matches("decide|approve") ? "/desk/many/" : "/desk/many/clear/") + kind;
         }
 
-        /** Of all rows, selected or not. */
+        /** The sum of all rows, selected or not, for each currency. */
         public String sums(CurrentUser user) {
             return user.sums(rows.stream()
                     .flatMap(row -> Stream.ofNullable(row.amount()))
@@ -113,11 +113,11 @@ final class BulkForms {
     }
 
     /**
-     * One checkbox.
+     * One entry of the list.
      *
-     * @param value what the form sends: it names what was seen; empty if the user cannot decide this one
-     * @param link empty if it has no page
-     * @param warning empty if there is none; a row with one is not ticked beforehand
+     * @param value the checkbox's value, which identifies the entry as it was shown; empty if the user cannot decide it
+     * @param link the address of the entry's page; empty if it has none
+     * @param warning empty if there is none; a row with a warning is not ticked in advance
      */
     record Row(
             String value,
@@ -132,7 +132,7 @@ final class BulkForms {
             this(value, name, link, detail, amount, since, "");
         }
 
-        // The markup around a row takes less than 600.
+        // Estimates the row's size in the page. The markup around its texts takes less than 600 bytes.
         private int bytes() {
             return 600
                     + HtmlUtils.htmlEscape(value + name + name + link + detail, "UTF-8")
@@ -150,7 +150,7 @@ final class BulkForms {
         };
     }
 
-    /** {@code batch}: limits the reviews to those of one batch; null for all. */
+    /** Builds the form for a cause. {@code batch} limits a form of reviews to one batch's refunds; null for all. */
     BulkForm of(String cause, @Nullable Long batch, CurrentUser user) {
         return switch (cause) {
             case OpenReview.PROPOSED -> new BulkForm("approve", proposals(user), List.of());
@@ -180,7 +180,8 @@ final class BulkForms {
                 .toList();
     }
 
-    // A case has facts of its own, so each is decided on its page.
+    // Only reviews of refunds are decided together. A case about a payment's money has facts of its own, so it is
+    // decided on its page. transfer_unapproved is the name of both a case and a review.
     private static boolean isReview(String cause) {
         return !cause.equals(CaseReason.TRANSFER_UNAPPROVED.word())
                 && Stream.of(ReviewReason.values())
@@ -195,7 +196,8 @@ final class BulkForms {
         items(cause, batch)
                 .forEach(item -> standings.put(
                         item.subject(), views.standing(RefundViews.key(item.scope(), Labels.name(item)))));
-        // Read again, so that no row is bound to newer facts than it shows.
+        // The rows are read again after their versions. If a refund changes in between, its row carries the older
+        // version and is refused, so nobody decides on facts that the page did not show.
         List<OpenReview> items = items(cause, batch).stream()
                 .filter(item -> standings.containsKey(item.subject()))
                 .toList();
@@ -251,7 +253,7 @@ final class BulkForms {
         if (SHOWN_BY_PROVIDER.contains(item.reason())) {
             return message("many.provider_shows");
         }
-        // A payment's own entry is always about other money.
+        // An entry about a payment, not a refund, always involves other money, so it always gets the warning.
         return item.subject() instanceof Subject.OfRefund(RefundKey key)
                 ? otherMoneyWarning(views.standing(key))
                 : message("many.other_refunds");
@@ -279,7 +281,8 @@ final class BulkForms {
         return work.page(cause, WorkList.Order.AGE, 0, MOST_ROWS);
     }
 
-    // A refund whose decision waits for an approval is still in review, but is listed under another cause.
+    // The filter drops a batch's refunds whose decision awaits approval. They are still in review, but the inbox lists
+    // them under the cause "proposed".
     private List<OpenReview> items(String cause, @Nullable Long batch) {
         return batch == null
                 ? items(cause)

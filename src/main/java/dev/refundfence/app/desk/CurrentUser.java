@@ -22,15 +22,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The operator who reads a page, and the formats for them. Templates call the public methods.
+ * The operator who has requested the page, with the methods that format amounts, times and links for them. Templates
+ * call the public methods.
  *
- * @param name as configured; empty before the login
- * @param roles as configured now, not at the login
+ * @param name the operator's name; empty before the login
+ * @param roles the operator's current roles, which may have changed since the login
  * @param now when the request arrived
  */
 record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
 
-    /** The request's attribute, which templates see as a variable. */
+    /** The name of the request attribute that holds the user. Templates see it as a variable. */
     static final String ATTRIBUTE = "user";
 
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ENGLISH);
@@ -55,12 +56,15 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return roles.contains(role);
     }
 
-    /** {@code €15.00}, {@code JP¥1,500}, {@code KWD 1.500}, {@code NT$1,500}, in every language. British symbols, because no two currencies share one. */
+    /**
+     * Formats an amount in minor units, the same in every language: {@code €15.00}, {@code JP¥1,500}, {@code KWD
+     * 1.500}, {@code NT$1,500}. The symbols are those of the British locale, in which no two currencies share one.
+     */
     public String money(long minor, String currency) {
         return sum(BigInteger.valueOf(minor), currency);
     }
 
-    /** As {@link #money}, for a sum of any size. */
+    /** Like {@link #money}, for a sum that may not fit into a long. */
     public String sum(BigInteger minor, String currency) {
         Currency unit = Currency.getInstance(currency);
         int decimals = Math.max(0, unit.getDefaultFractionDigits());
@@ -80,7 +84,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return sums(amounts, Money::currency, amount -> BigInteger.valueOf(amount.minor()));
     }
 
-    /** No sum overflows, although a provider may report any amount. */
+    /** Adds the items up by currency. It uses BigInteger, because a provider may report amounts whose sum overflows. */
     <T> String sums(List<T> items, Function<T, String> currency, Function<T, BigInteger> minor) {
         return items.stream()
                 .collect(Collectors.toMap(currency, minor, BigInteger::add, TreeMap::new))
@@ -94,7 +98,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return String.format(Locale.UK, "%,d", number);
     }
 
-    /** A count that may have stopped at {@code most}: {@code 1,000+}. */
+    /** Formats a count whose query stopped counting at {@code most}, such as {@code 1,000+}. */
     public String count(long number, long most) {
         return number < most ? count(number) : count(number) + "+";
     }
@@ -103,7 +107,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return Messages.dateFormat("format.time").format(time.atZone(zone));
     }
 
-    /** With seconds. */
+    /** Like {@link #time}, with seconds. */
     public String moment(Instant time) {
         return Messages.dateFormat("format.moment").format(time.atZone(zone));
     }
@@ -120,7 +124,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return UTC.format(time);
     }
 
-    /** {@code 40 s}, {@code 5 min}, {@code 30 h}, {@code 3 days}. */
+    /** Formats a duration in its largest useful unit: {@code 40 s}, {@code 5 min}, {@code 30 h}, {@code 3 days}. */
     public String age(Duration time) {
         if (time.toMinutes() < 1) {
             return message("age.seconds", Math.max(0, time.toSeconds()));
@@ -148,7 +152,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return "/desk/payment?scope=" + encode(scope) + "&id=" + encode(paymentId);
     }
 
-    /** The address of the refund's page, or of the payment's if the entry is about a payment. */
+    /** The address of an inbox entry's page: that of its refund, or of its payment if it is about no refund. */
     public String page(OpenReview item) {
         String key = item.operationKey();
         return key == null ? paymentLink(item.scope(), item.paymentId()) : link(item.scope(), key);

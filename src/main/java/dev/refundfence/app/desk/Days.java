@@ -9,7 +9,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Whole days in one time zone, both inclusive; null is an open end. The zone is in the address, so a shared one selects the same. */
+/**
+ * A list's date filter: whole days in one time zone, both inclusive, where null is an open end. The zone is part of the
+ * page's address, so that a colleague in another zone who opens the link sees the same rows.
+ */
 record Days(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
 
     /** Reads the filters {@code from}, {@code to} and {@code zone}. Days in the wrong order are swapped. */
@@ -29,7 +32,7 @@ record Days(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
         return from == null ? null : from.atStartOfDay(zone).toInstant();
     }
 
-    /** Exclusive. */
+    /** The first instant after the range; null if the range has no end. */
     @Nullable
     Instant end() {
         return to == null ? null : to.plusDays(1).atStartOfDay(zone).toInstant();
@@ -45,7 +48,7 @@ record Days(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
         return from == null && to == null;
     }
 
-    /** {@code on 24 Dec 2026}, {@code since 1 Dec 2026}; empty for all days. */
+    /** The range as text, such as {@code on 24 Dec 2026} or {@code since 1 Dec 2026}; empty if it has no bounds. */
     public String words() {
         DateTimeFormatter day = Messages.dateFormat("format.day");
         if (from == null) {

@@ -23,7 +23,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Deciding about one refund, and approving or rejecting a decision about a refund or a payment. The store checks each. */
+/**
+ * The forms that decide one refund, and that approve or reject a proposed decision about a refund or a payment.
+ * {@link ReviewService} checks whether a decision is allowed.
+ */
 @Controller
 class DecideController {
 
@@ -43,7 +46,10 @@ class DecideController {
         return page(view, DecisionForm.first(view), user);
     }
 
-    /** {@code seen} only says which events to show as new after a refusal. */
+    /**
+     * {@code seen} is the time of the newest event that the form showed. After a refusal, later events are listed as
+     * changes.
+     */
     @PostMapping("/desk/decide")
     ModelAndView decide(
             @RequestParam Instant seen,
@@ -70,7 +76,10 @@ class DecideController {
         }
     }
 
-    /** {@code back}: the page that showed the proposal; {@code seen}: when it was read, if it is a refund's. */
+    /**
+     * {@code back} is the page that showed the proposal. If that is a refund's page, {@code seen} is the time of its
+     * newest event, so that after a refusal the page can mark what has changed.
+     */
     @PostMapping("/desk/approve")
     String approve(
             @RequestParam long id,

@@ -19,12 +19,13 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * The fields of a decision about a refund or a payment. A browser also sends those of the other choices, which are ignored.
+ * The form fields of a decision about a refund or a payment, as typed. The browser also sends the fields of the
+ * resolutions that were not chosen, and those are ignored.
  *
- * @param version the {@link Standing#version} that the page was read with
+ * @param version the {@link Standing#version} of the facts that the page showed
  * @param amount in major units
- * @param lost what a dispute took, in major units; empty if it was won
- * @param named the id of the outflow, case or dispute that was chosen, from the field that has the resolution's name
+ * @param lost the amount that a dispute took, in major units; empty if the dispute was won
+ * @param named the id of the outflow, case or dispute that was selected; its field has the resolution's name
  */
 record DecisionForm(
         String resolution,
@@ -54,7 +55,10 @@ record DecisionForm(
                 field.apply(field.apply("resolution")));
     }
 
-    /** Empty, except where the provider names no refund that the operator could copy. */
+    /**
+     * The form as it is first shown, which is normally empty. At a provider without keys it is prefilled with the
+     * amount sent and an id to book, because the provider shows no refund from which the operator could copy them.
+     */
     static DecisionForm first(RefundView view) {
         Reads reads = view.reads();
         if (reads == null || reads.isUnsettled() || !view.isInReview()) {
@@ -99,7 +103,10 @@ record DecisionForm(
                 chosen == Resolution.CLOSE_DISPUTE ? named(".+") : null);
     }
 
-    /** The form to show after a refusal. It keeps the typed text, but on other facts the resolution must be chosen again. */
+    /**
+     * The form to show after a refusal. It keeps the typed text, but clears the chosen resolution if the facts have
+     * changed.
+     */
     DecisionForm again(Standing now) {
         return version.equals(now.version())
                 ? this

@@ -52,13 +52,15 @@ class DeskConfiguration implements WebMvcConfigurer {
         };
     }
 
-    // Else an error page at an address that ends in .txt is sent as plain text.
+    // Otherwise Thymeleaf takes the content type from the address, and sends an error page at statement.txt as plain
+    // text.
     @Bean
     InitializingBean pagesAreHtml(ObjectProvider<ThymeleafViewResolver> views) {
         return () -> views.ifAvailable(resolver -> resolver.setForceContentType(true));
     }
 
-    // By content, because a reproducible build gives the files of every release the same date.
+    // Browsers revalidate static files by an ETag of their content. Last-Modified would not work, because a
+    // reproducible build gives the files of every release the same date.
     @Override
     public void addResourceHandlers(ResourceHandlerRegistry registry) {
         registry.addResourceHandler("/desk/static/*")

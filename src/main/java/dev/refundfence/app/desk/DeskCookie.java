@@ -13,9 +13,9 @@ import org.springframework.http.ResponseCookie;
 enum DeskCookie {
     SESSION("desk-session"),
 
-    /** Also set by desk.js, from the browser's own zone. */
+    /** The user's time zone. desk.js sets it too, to the browser's zone. */
     ZONE("desk-zone"),
-    /** Set only when the operator chooses one. */
+    /** The user's language. It is set only when the operator chooses one. */
     LANGUAGE("desk-language");
 
     private final String cookie;
@@ -24,12 +24,12 @@ enum DeskCookie {
         this.cookie = cookie;
     }
 
-    /** Empty if the browser sent none. */
+    /** The cookie's value; empty if the browser sent none. */
     String read(HttpServletRequest request) {
         return all(request).stream().findFirst().orElse("");
     }
 
-    /** There are several if a site on another port or subdomain has set one too. */
+    /** All values under this name. There are several if a site on another port or subdomain has set one too. */
     List<String> all(HttpServletRequest request) {
         return Stream.ofNullable(request.getCookies())
                 .flatMap(Stream::of)

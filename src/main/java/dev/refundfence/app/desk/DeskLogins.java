@@ -57,7 +57,7 @@ final class DeskLogins {
     // A session ends this long after the login, however much it is used.
     private static final Duration LONGEST = Duration.ofHours(12);
 
-    // Attributes of the session.
+    // The names of the session's attributes.
     private static final String LOGIN = "login";
     private static final String NEXT = "next";
 
@@ -70,9 +70,11 @@ final class DeskLogins {
     private final RefundsProperties properties;
 
     /**
-     * @param fingerprint of the session's id and the secret that the login was made with
-     * @param name the account's after a password, the person's after a single sign-on
-     * @param grant null after a password
+     * Who has logged in, as the session stores it.
+     *
+     * @param fingerprint a hash of the session's id and of the secret that the login was made with
+     * @param name the account's name after a password login, and the person's name after a single sign-on
+     * @param grant the issuer's claims and tokens after a single sign-on; null after a password login
      */
     private record StoredLogin(
             String fingerprint, String name, @Nullable Grant grant) implements Serializable {}
@@ -134,7 +136,8 @@ final class DeskLogins {
         return LoginController.ownPage(String.valueOf(request.getParameter(NEXT)));
     }
 
-    // Any stranger can begin a single sign-on. Each costs a stored session, and allows one request to the issuer.
+    // Limits how often one sender may begin a single sign-on. That needs no login, but each one stores a session and
+    // allows a request to the issuer.
     private void aroundSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
@@ -143,7 +146,8 @@ final class DeskLogins {
             if (!logins.beginSignOn(RequestRules.sender(request))) {
                 throw DeskProblem.DESK_TOO_MANY.because("login.too_many");
             }
-            // If the issuer is down, Spring's filter would only answer with status 500.
+            // Contacts the issuer now, so that its outage shows as our error page. Spring's filter would only answer
+            // 500.
             var unused = sso.registration();
             request.getSession().setAttribute(NEXT, next(request));
         }
@@ -160,7 +164,7 @@ final class DeskLogins {
         OAuth2AuthorizedClient client = clients.loadAuthorizedClient(SingleSignOn.REGISTRATION, account, request);
         String next =
                 LoginController.ownPage(String.valueOf(request.getSession().getAttribute(NEXT)));
-        // Before any refusal, so that the tokens of a refused login are never stored.
+        // The session holds the issuer's tokens. It ends before the checks below, so that a refused login stores none.
         request.getSession().invalidate();
         Grant grant =
                 sso.grant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
@@ -192,7 +196,10 @@ final class DeskLogins {
         session.setAttribute(LOGIN, new StoredLogin(fingerprint(session, name, grant), name, grant));
     }
 
-    /** Changes if somebody copies the login's row to another session, or if the account's password or the client secret changes. */
+    /**
+     * A hash that ties a login to its session and its secret. It no longer matches if the login's row is copied to
+     * another session, or if the account's password or the single sign-on's client secret changes.
+     */
     private String fingerprint(HttpSession session, String name, @Nullable Grant grant) {
         String secret = grant == null
                 ? account(name).map(Operator::password).orElse("")
@@ -200,11 +207,14 @@ final class DeskLogins {
         return Sha256.hex(session.getId() + secret);
     }
 
-    /** The operator with their present roles; null without a current session. The request now counts against their share. */
+    /**
+     * The logged-in operator with their current roles; null without a valid session. It also counts the request against
+     * that operator's limit of concurrent requests.
+     */
     @Nullable
     Login operator(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
-        // Logging out and in must work while the issuer is down.
+        // The login and logout paths skip the check, because they must work while the single sign-on's issuer is down.
         if (session == null
                 || request.getServletPath().startsWith("/desk/log")
                 || !(session.getAttribute(LOGIN) instanceof StoredLogin stored)
@@ -233,7 +243,7 @@ final class DeskLogins {
     }
 
     private @Nullable Login signedOn(StoredLogin stored, HttpSession session, HttpServletRequest request) {
-        // Already here, because the check of the roles uses the database.
+        // Counts the request before the roles are refreshed, because that refresh already uses a database connection.
         bulkhead.admit(Bulkhead.Principal.operator(stored.name()), request);
         try {
             StoredLogin fresh =
@@ -250,7 +260,7 @@ final class DeskLogins {
         }
     }
 
-    // Another request may have refreshed it while this one waited for the lock.
+    // Checks the age again, because another request may have refreshed the login while this one waited for the lock.
     private StoredLogin refreshed(StoredLogin locked) {
         return sso.isOld(grant(locked))
                 ? new StoredLogin(locked.fingerprint(), locked.name(), sso.refresh(grant(locked)))

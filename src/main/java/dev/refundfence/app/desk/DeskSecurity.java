@@ -62,7 +62,6 @@ class DeskSecurity {
     // htmx stops polling at this status.
     static final int STOP_POLLING = 286;
 
-    // In bytes.
     private static final int LARGEST_LOGIN = 8_192;
 
     private final DeskSessions sessions;
@@ -84,7 +83,7 @@ class DeskSecurity {
         this.allowPlainHttp = properties.review().allowPlainHttp();
     }
 
-    /** A form that is not listed here is refused. */
+    /** The roles that each path needs. A POST to a path that is not listed here is refused. */
     private static void roles(
             AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry paths) {
         paths.requestMatchers("/desk/login/**", "/desk/logout", "/desk/static/*")
@@ -140,7 +139,7 @@ class DeskSecurity {
                 .headers(headers -> headers.contentSecurityPolicy(policy -> policy.policyDirectives(POLICY))
                         .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN)))
                 .csrf(csrf -> csrf.csrfTokenRepository(tokens))
-                // These three run in this order.
+                // These three filters run in the order in which they are listed.
                 .addFilterAfter(this::admit, HeaderWriterFilter.class)
                 .addFilterAfter(sessionFilter, CorsFilter.class)
                 .addFilterBefore(this::identify, CsrfFilter.class)
@@ -151,7 +150,7 @@ class DeskSecurity {
                 .build();
     }
 
-    /** Whether an open page asks by itself, not the operator. */
+    /** Whether the request is an open page's automatic polling (htmx), and not an action of the operator. */
     static boolean isPolling(HttpServletRequest request) {
         return request.getHeader("HX-Request") != null;
     }
@@ -160,7 +159,10 @@ class DeskSecurity {
         return request.getServletPath().startsWith("/desk/static/");
     }
 
-    /** Refuses what needs no session to be refused, and shows the failures of later filters and of templates as pages. */
+    /**
+     * The first filter. It refuses requests that are unencrypted or come from another site, before any session is read.
+     * It also turns exceptions of later filters and of templates into error pages.
+     */
     private void admit(ServletRequest received, ServletResponse sent, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
@@ -168,7 +170,7 @@ class DeskSecurity {
         request.setAttribute(CurrentUser.ATTRIBUTE, new CurrentUser("", List.of(), zone(request), Instant.now()));
         request.setAttribute(
                 "ownAddress", request.getMethod().equals("GET") ? request.getServletPath() + query(request) : "/desk");
-        // For the pages that filters write. Spring resets it when the request ends.
+        // Error pages that filters write need the locale too. Spring resets it when the request ends.
         LocaleContextHolder.setLocale(Language.of(request).locale());
         ErrorPages.Failure failure = isStatic(request) ? null : refusal(request);
         try {
@@ -197,8 +199,9 @@ class DeskSecurity {
         if (!allowPlainHttp && RequestRules.encrypted(request) != null) {
             return ErrorPages.NOT_ENCRYPTED;
         }
-        // Links from other sites, such as a ticket, must work. A site on another port could set the CSRF cookie.
-        // A download is costly and is recorded under the user's name.
+        // Only ordinary pages may be opened from another site, such as by a link in a ticket. A form may not, because a
+        // site on another port could set the CSRF cookie. Nor may a download, which is costly and is logged under the
+        // user's name.
         boolean isPage =
                 request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
         if (!isPage && RequestRules.sameOrigin(request) != null) {
@@ -223,7 +226,10 @@ class DeskSecurity {
         }
     }
 
-    /** The CSRF check reads the whole body, so a stranger's form and a file that is too large or lacks the role are refused before it. */
+    /**
+     * Refuses a form of somebody who is not logged in, and an upload that is too large or lacks the role. This comes
+     * before the CSRF check, which reads the whole body. Returns false if it has refused the request.
+     */
     private boolean admitBody(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         long length = request.getContentLengthLong();

@@ -64,7 +64,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     private static final Duration TOUCH_EVERY = Duration.ofMinutes(1);
     private static final SerializingConverter SERIALIZER = new SerializingConverter();
 
-    // The owner of a session is unknown until it is read, so all sessions have one share of the connections.
+    // A session's owner is unknown until it is read, so all session queries share one quota of database connections.
     private static final Bulkhead.Principal SESSIONS = new Bulkhead.Principal("the", "session store");
 
     private final BytesEncryptor cipher;
@@ -124,7 +124,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     @Override
     public List<String> resolveSessionIds(HttpServletRequest request) {
-        // An error page needs its style sheet while the database is down.
+        // Static files get no session, because an error page needs its style sheet while the database is down.
         return DeskSecurity.isStatic(request)
                 ? List.of()
                 : DeskCookie.SESSION.all(request).stream()
@@ -136,7 +136,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         try {
             return Stream.of(new String(cipher.decrypt(Base64.getUrlDecoder().decode(cookie)), UTF_8));
         } catch (RuntimeException madeUp) {
-            // The type depends on how the text is wrong.
+            // A forged cookie fails in the decoder or in the cipher, which throw different exceptions.
             return Stream.empty();
         }
     }
@@ -162,7 +162,8 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     @Override
     public @Nullable Session findById(String id) {
-        // Spring Session asks again after the response. A failure of that query would hide the request's own.
+        // Spring Session reads the session again after the response. The snapshot answers that, because a failure of a
+        // second query would hide the request's own error.
         if (request().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot known
                 && known.session().getId().equals(id)) {
             return known.session();

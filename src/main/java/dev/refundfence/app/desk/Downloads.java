@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Streams lists as CSV files, and records who took them. */
+/** Streams lists as CSV downloads, and records each download in the audit log. */
 @Component
 class Downloads {
 

@@ -35,7 +35,13 @@ class ErrorPages {
 
     private static final Logger LOG = LoggerFactory.getLogger(ErrorPages.class);
 
-    /** What happened, and what to do. {@code status}: of HTTP; {@code name}: of its words; {@code explanation}: null if these say it all. */
+    /**
+     * The content of an error page.
+     *
+     * @param status the HTTP status
+     * @param name selects the messages {@code trouble.NAME}, the title, and {@code remedy.NAME}, the text
+     * @param explanation replaces that text; null to keep it
+     */
     record Failure(int status, String name, @Nullable Message explanation) {
 
         Failure(int status, String name) {
@@ -96,14 +102,14 @@ class ErrorPages {
     ModelAndView unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response)
             throws Exception {
         if (response.isCommitted()) {
-            // The server then cuts the connection, so that half a download does not look complete.
+            // Rethrowing makes the server cut the connection, so that half a download does not look complete.
             throw failure;
         }
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
         return page(OUR_FAULT);
     }
 
-    /** For filters, which run outside the controllers. */
+    /** Renders an error page for a servlet filter, which the exception handlers above do not cover. */
     void write(HttpServletRequest request, HttpServletResponse response, Failure failure) throws ServletException {
         response.setStatus(failure.status());
         try {

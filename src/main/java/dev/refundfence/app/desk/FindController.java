@@ -64,7 +64,14 @@ class FindController {
         this.downloads = downloads;
     }
 
-    /** One currency's sums in minor units. {@code givenBack} includes {@code cameBack}, so that a past day's sum never changes. Only {@code declared} has the earlier refunds that other systems made. */
+    /**
+     * The sums of the found refunds in one currency, in minor units.
+     *
+     * @param givenBack our refunds that were paid, including those that were returned later, so that a past day's sum
+     *     never changes
+     * @param cameBack the part of {@code givenBack} that was returned
+     * @param declared the earlier refunds that other systems made, which are in no other sum
+     */
     record Total(
             String currency,
             long count,
@@ -206,7 +213,9 @@ class FindController {
                         .toList();
     }
 
-    /** The addresses name their days, so they mean the same tomorrow. */
+    /**
+     * The links Today, Yesterday and so on. Their addresses have fixed dates, so a saved link shows the same tomorrow.
+     */
     static Map<String, String> shortcuts(CurrentUser user) {
         LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
         LocalDate first = today.withDayOfMonth(1);

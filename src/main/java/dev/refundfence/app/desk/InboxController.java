@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/** The list of everything that waits for a person. */
+/** The Inbox, which lists everything that waits for an operator. */
 @Controller
 class InboxController {
 
@@ -43,7 +43,10 @@ class InboxController {
         this.backlog = backlog;
     }
 
-    /** The refunds of one cause. {@code sums}: one for each currency; {@code form}: where the user can decide them together, or null. */
+    /**
+     * The entries of one cause. {@code sums} has one amount for each currency. {@code form} is the address of the page
+     * that decides them together; null if the user has none.
+     */
     record Group(
             String cause, int count, String sums, @Nullable String form) {}
 
@@ -66,7 +69,7 @@ class InboxController {
                 .map(OpenReview::awaitingApproval)
                 .filter(Objects::nonNull)
                 .toList();
-        // These counts are about all callers.
+        // The alerts count all callers' refunds, so an operator who is limited to some callers gets none.
         BacklogCounts.Alerts alerts =
                 user.isLimited() ? new BacklogCounts.Alerts(Map.of(), 0, 0, List.of()) : backlog.alerts();
         Map<String, List<LowBalance>> lowBalances = alerts.lowBalances().stream()
@@ -117,7 +120,10 @@ class InboxController {
                 .toList();
     }
 
-    /** Where the user can decide the refunds of a cause together; null if nowhere. {@code batch}: null for all refunds. */
+    /**
+     * The address of the page on which this user can decide a cause's entries together; null if there is none.
+     * {@code batch} limits that page to one batch; null for all refunds.
+     */
     static @Nullable String form(String cause, @Nullable Long batch, CurrentUser user) {
         if (cause.equals(Reviews.HELD_APPROVAL)) {
             return user.has("approver") ? "/desk/approvals" : null;

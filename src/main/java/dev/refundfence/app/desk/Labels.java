@@ -30,7 +30,7 @@ final class Labels {
         return Messages.exists("brand." + name) ? message("brand." + name) : StringUtils.capitalize(name);
     }
 
-    /** {@code Stripe, Adyen}. */
+    /** The providers' names as a list, such as {@code Stripe, Adyen}. */
     public static String providers(List<String> names) {
         return list(names.stream().distinct().map(Labels::provider));
     }
@@ -48,7 +48,10 @@ final class Labels {
         return Messages.firstOf("failure." + code, "failure.other");
     }
 
-    /** The key in {@code badge.*} of a refund in a list. Its own page knows more, and shows its {@link RefundStatus}. */
+    /**
+     * Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact
+     * {@link RefundStatus}.
+     */
     public static String badge(Refund refund) {
         if (Cause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
             return "transferred";
@@ -59,7 +62,7 @@ final class Labels {
         return refund.state().matches("ready|running") ? "on_its_way" : refund.state();
     }
 
-    /** The key in {@code step.*} of what an entry of the inbox needs. */
+    /** Selects the message {@code step.*}, which says what an operator must do about an inbox entry of this cause. */
     public static String step(String cause) {
         return switch (cause) {
             case "proposed", "held_approval" -> "approve";
@@ -72,7 +75,7 @@ final class Labels {
         };
     }
 
-    /** The resolution that the advice for this cause begins with; null if it names none. */
+    /** The resolution that the decision form marks as the usual one for this cause; null if there is none. */
     public static @Nullable Resolution usualResolution(String cause) {
         return switch (cause) {
             case "amount_mismatch", "pending_too_long" -> Resolution.LOOK_UP_AGAIN;
@@ -81,17 +84,19 @@ final class Labels {
         };
     }
 
-    /** The operation key, or else which payment the entry is about. */
+    /** An inbox entry's name: its refund's operation key, or else a text that names its payment. */
     public static String name(OpenReview item) {
         return Objects.requireNonNullElse(item.operationKey(), message("common.about_payment", item.paymentId()));
     }
 
-    /** Whether we made this id up, because the provider's id of the refund is unknown. */
+    /** Whether this is a placeholder that we made up, because the provider's id of the refund is unknown. */
     public static boolean isLocal(@Nullable String providerRefundId) {
         return providerRefundId != null && providerRefundId.startsWith(ShownRefund.LOCAL);
     }
 
-    /** {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
+    /**
+     * One line about money that has left a payment, such as {@code €15.00 · Refund at the provider re_1 · Confirmed}.
+     */
     public static String outflow(Outflow outflow, CurrentUser user) {
         Money amount = outflow.amount();
         return (amount == null ? message("common.amount_unknown") : user.money(amount.minor(), amount.currency()))
@@ -100,7 +105,10 @@ final class Labels {
                 + " · " + state(outflow);
     }
 
-    /** The stored state of money that the provider has accepted and not paid yet is "confirmed", which would read as "paid". */
+    /**
+     * An outflow's state as text. Money that the provider has accepted but not yet paid is stored as "confirmed". It is
+     * shown as pending, because "confirmed" would read as "paid".
+     */
     public static String state(Outflow outflow) {
         return message(
                 outflow.isConfirmed() && outflow.isPending()
@@ -108,7 +116,10 @@ final class Labels {
                         : "state." + outflow.state().word());
     }
 
-    /** {@code 5 refunds wait for €225.00}. {@code isCapped}: whether the count stops at {@link WaitingRefunds#MOST}. */
+    /**
+     * What waits for a top-up, such as {@code 5 refunds wait for €225.00}. {@code isCapped} says that the counting
+     * stopped at {@link WaitingRefunds#MOST}.
+     */
     public static String missing(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
         int count = balances.stream().mapToInt(LowBalance::refunds).sum();
         return message(
@@ -125,7 +136,7 @@ final class Labels {
                 : message("batch_pause." + pause.word(), batch.changedBy());
     }
 
-    /** What a line has in the first of these columns that it fills, shortened; empty if it fills none. */
+    /** The line's first cell among these columns that is not empty, shortened for display; empty if there is none. */
     public static String cell(Batch batch, LineResult line, String... columns) {
         return Stream.of(columns)
                 .filter(batch.header()::contains)
@@ -139,7 +150,7 @@ final class Labels {
     /** Why a line of a batch is refused, and how to correct it. */
     public static Message fix(LineResult line) {
         String code = String.valueOf(line.code());
-        // The English detail begins with a column's name, which must keep its spelling.
+        // The English detail is not capitalized, because it begins with the name of a CSV column.
         return Messages.exists("fix." + code) || Messages.exists("request." + code)
                 ? Message.of(Messages.firstOf("fix." + code, "request." + code))
                 : new Message(Message.gist(code), line.message() + ".");

@@ -29,7 +29,7 @@ enum Language {
 
     /** The operator's choice, or else the first of the browser's languages that the desk has, or else English. */
     static Language of(HttpServletRequest request) {
-        // Asked for each sentence of a page.
+        // Cached in the request, because the locale is resolved again for every message of a page.
         if (request.getAttribute(ATTRIBUTE) instanceof Language known) {
             return known;
         }
@@ -40,7 +40,7 @@ enum Language {
         return language;
     }
 
-    /** That of the request which this thread serves; English outside a request. */
+    /** The language of the request that this thread serves; English outside a request. */
     static Language current() {
         LocaleContext context = LocaleContextHolder.getLocaleContext();
         return context != null && TRADITIONAL_CHINESE.locale.equals(context.getLocale())
@@ -52,7 +52,7 @@ enum Language {
         return Stream.of(values()).filter(language -> language.tag.equals(tag)).findAny();
     }
 
-    // Not the server's own reading of the header, which loses the script of zh-Hant.
+    // Parses Accept-Language itself, because HttpServletRequest.getLocales loses the script of zh-Hant.
     private static Optional<Language> accepted(HttpServletRequest request) {
         try {
             return Locale.LanguageRange.parse(
@@ -75,7 +75,7 @@ enum Language {
                 : tagged(wanted.getLanguage());
     }
 
-    /** As HTML's {@code lang} and the cookie have it. */
+    /** The language tag for HTML's {@code lang} attribute and for the cookie. */
     public String tag() {
         return tag;
     }

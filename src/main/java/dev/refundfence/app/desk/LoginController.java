@@ -28,7 +28,7 @@ class LoginController {
         this.properties = properties;
     }
 
-    /** Returns the address if it is a page of the desk, else the first page, so that no link can redirect elsewhere. */
+    /** Returns the address if it is a page of the desk, and otherwise the Inbox's. This prevents an open redirect. */
     static String ownPage(String address) {
         return address.matches("/desk(/[a-z-]+){0,3}(\\?[\\w%&=.:@+*,/~-]{0,2000})?")
                         && !address.startsWith("/desk/log")
@@ -62,7 +62,7 @@ class LoginController {
         };
     }
 
-    /** Needs no login. {@code back}: the page to show next. */
+    /** Works without a login. {@code back} is the page to return to. */
     @PostMapping("/desk/login/language")
     String chooseLanguage(
             @RequestParam String language,
@@ -102,7 +102,8 @@ class LoginController {
         return "redirect:/desk";
     }
 
-    // Controllers are asked before static files, so these are left out.
+    // Answers any other path with the desk's "not found" page. The pattern leaves out /desk/static, because Spring asks
+    // controllers before it looks for static files.
     @GetMapping("/desk/{first:(?!static$).+}/**")
     String unknown() {
         throw DeskProblem.DESK_NOT_FOUND.because("failure_page.no_page");

@@ -40,7 +40,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Decides many of one cause. Each refund has its own transaction and version, and a refusal does not stop the others. */
+/**
+ * Applies one decision to many inbox entries of the same cause. Each refund has its own transaction and its own version
+ * check, so a refusal does not stop the others.
+ */
 @Controller
 class ManyController {
 
@@ -72,13 +75,22 @@ class ManyController {
         this.events = events;
     }
 
-    /** What the form did to one refund. {@code explanation} is empty when the results are only looked at again. */
+    /**
+     * What the form did to one refund.
+     *
+     * @param good whether the decision was saved
+     * @param waits whether the decision still needs a second operator's approval
+     * @param explanation empty when the results page is only refreshed
+     */
     record Result(String scope, String key, boolean good, boolean waits, Message explanation) {}
 
-    /** A result, and its refund as it is now; null if there is none. */
+    /** A row of the results page. {@code refund} is the refund's current state; null if there is no such refund. */
     record Line(Result result, @Nullable Refund refund) {}
 
-    /** The form's fields. {@code selected}: the values of {@link BulkForms.Row}. {@code batch}: null unless only its refunds are listed. */
+    /**
+     * The form's fields. {@code selected} has the values of the ticked {@link BulkForms.Row}s. {@code batch} is null
+     * unless the form lists only one batch's refunds.
+     */
     record Form(
             String cause,
             @Nullable Long batch,
@@ -99,7 +111,7 @@ class ManyController {
                     field.apply("reason"));
         }
 
-        /** Checks every value before anything is stored. */
+        /** Parses all selected values, so that a malformed one refuses the form before anything is stored. */
         List<MatchResult> read(Pattern form) {
             if (selected.isEmpty() || selected.size() > BulkForms.MOST_ROWS) {
                 throw DeskProblem.DESK_FORM.because("many.select_some", BulkForms.MOST_ROWS);
@@ -215,7 +227,7 @@ class ManyController {
         }
     }
 
-    /** Changes nothing. It is a form because an address cannot hold so many keys. */
+    /** Refreshes the results page, and changes nothing. It is a POST because the keys would not fit into an address. */
     @PostMapping("/desk/many/results")
     ModelAndView lookAgain(@RequestParam MultiValueMap<String, String> fields) {
         return states(fields.getOrDefault("refund", List.of()).stream()
@@ -247,7 +259,7 @@ class ManyController {
         return new ModelAndView("many-results", Map.of("lines", lines, "counts", counts));
     }
 
-    /** Shows the form again, as it was filled in, if it is refused as a whole. */
+    /** Runs the action. If the form is refused as a whole, shows it again as it was filled in. */
     private ModelAndView orAgain(Form form, CurrentUser user, Supplier<ModelAndView> action) {
         try {
             return action.get();

@@ -11,10 +11,10 @@ import java.util.Objects;
 import org.springframework.util.StringUtils;
 
 /**
- * What the user is told, mostly about a refusal. Either part may be empty.
+ * A text for the user, mostly about a refusal. Either part may be empty.
  *
  * @param text in the user's language
- * @param english what follows it: technical detail from the store or a file, which exists only in English
+ * @param english technical detail that follows the text, and exists only in English
  */
 record Message(String text, String english) implements Serializable {
 
@@ -36,12 +36,12 @@ record Message(String text, String english) implements Serializable {
                 : new Message(gist(code), sentence(String.valueOf(refused.detail())));
     }
 
-    /** As {@link #of(Problem)}, to follow a colon. */
+    /** Like {@link #of(Problem)}, but not capitalized, so that it can follow a colon. */
     static Message clause(Problem problem) {
         return DeskProblem.isOne(problem) ? of(problem) : new Message(gist(problem.code()), problem.detail() + ".");
     }
 
-    /** Why a decision is refused. The common reasons have words of their own. */
+    /** Why a decision is refused. Common error codes have a translated message, and the others show their detail. */
     static Message refusal(ProblemException refused, CurrentUser user) {
         String code = refused.problem().code();
         Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);
@@ -50,12 +50,14 @@ record Message(String text, String english) implements Serializable {
                 : of(refused.problem());
     }
 
-    /** What a problem means, for a user who may not understand its detail. Empty in English. */
+    /**
+     * A translated summary of an error code, to go before its English detail. It is empty if the user reads English.
+     */
     static String gist(String code) {
         return Messages.firstOf("problem." + code, "problem.other");
     }
 
-    /** Makes a sentence of a problem's detail. */
+    /** Capitalizes a problem's detail, and ends it with a full stop. */
     static String sentence(String detail) {
         return StringUtils.capitalize(detail) + (detail.endsWith(".") ? "" : ".");
     }

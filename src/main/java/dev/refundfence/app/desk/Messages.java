@@ -37,7 +37,7 @@ final class Messages extends ResourceBundleMessageSource {
         return SOURCE.resolveCodeWithoutArguments(key, Locale.ENGLISH) != null;
     }
 
-    /** Joins whole sentences as the language does. Empty ones are left out. */
+    /** Joins sentences with the separator of the user's language. Empty ones are left out. */
     static String sentences(String... sentences) {
         return Stream.of(sentences)
                 .filter(sentence -> !sentence.isEmpty())

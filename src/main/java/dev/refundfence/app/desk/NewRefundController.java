@@ -28,8 +28,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * Asks for one refund: form, preview, intake. The operation key is made before the form is shown and stands in its
- * address, so a double click, a reload and the back button all repeat one request.
+ * The page New refund: a form, a preview, and then the request. The operation key is generated before the form is shown
+ * and is part of its address, so a double click, a reload and the back button all repeat the same request.
  */
 @Controller
 class NewRefundController {
@@ -48,7 +48,7 @@ class NewRefundController {
         this.refunds = refunds;
     }
 
-    /** As typed. An empty {@code scope} is whichever caller has the payment. */
+    /** The form's fields, as typed. An empty {@code scope} means whichever caller has the payment. */
     record Form(String key, String scope, String payment, String amount, String reason) {
 
         static Form of(Map<String, String> fields) {
@@ -80,7 +80,9 @@ class NewRefundController {
         return show(Form.of(parameters), null, model);
     }
 
-    /** {@code step}: {@code change}, {@code send}, or else the preview. */
+    /**
+     * The field {@code step} is {@code change} to go back to the form, {@code send} to request, or empty to preview.
+     */
     @PostMapping(PATH)
     String ask(@RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
@@ -96,7 +98,8 @@ class NewRefundController {
         } catch (ProblemException wrong) {
             return show(form, Message.of(wrong.problem()), model);
         }
-        // The intake compares keys only within a scope, and the form may now name another caller's payment.
+        // A form must never make two refunds. Keys are unique only for one caller, so the intake would accept this key
+        // again if the form was changed to another caller's payment.
         RefundDetails.Refund sent = sent(form);
         if (sent != null && !(step.equals("send") && sent.scope().equals(line.scope()))) {
             return show(form, null, model);
@@ -144,7 +147,7 @@ class NewRefundController {
         return "ask";
     }
 
-    /** The refund that this form has made already, or whose refusal is stored; null if none. */
+    /** The refund that this form's key has already made, even a refused one; null if there is none. */
     private RefundDetails.@Nullable Refund sent(Form form) {
         return search
                 .page(
@@ -165,7 +168,8 @@ class NewRefundController {
                 .filter(stored -> form.scope().isEmpty()
                         || stored.payment().scope().value().equals(form.scope()))
                 .toList();
-        // A caller's own id comes first, because the preview sends that one.
+        // The text may be one payment's own id and another's id at the provider. With a caller chosen, the own id wins,
+        // because that is what the preview's form sends back.
         List<StoredPayment> own = found.stream()
                 .filter(stored -> stored.payment().paymentId().equals(form.payment()))
                 .toList();
@@ -189,7 +193,7 @@ class NewRefundController {
         return new Line(payment.scope().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
-    // 60 random bits: short enough to read out, and a repeated one only shows "already sent".
+    // 60 random bits, short enough to read out. A collision would pay nothing: the form would say "already sent".
     private static String newKey() {
         return "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * The result of a form, shown at the top of a page. After a redirect it is shown once.
+ * The result of a form, shown at the top of the next page, and only once.
  *
  * @param good false for a refusal
  */
 record Notice(boolean good, List<Message> parts) implements Serializable {
 
-    /** The model's attribute. */
+    /** The name of the model attribute that the layout shows. */
     static final String ATTRIBUTE = "notice";
 
     Notice(boolean good, String text) {

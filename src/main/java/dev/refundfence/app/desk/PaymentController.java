@@ -98,7 +98,8 @@ class PaymentController {
 
     private ModelAndView page(
             Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, CurrentUser user) {
-        // First, so that a decision is never bound to newer facts than the page shows.
+        // Read before the details. If the payment changes in between, the form carries the older version and is
+        // refused, so nobody decides on facts that the page did not show.
         Standing standing = resolutions.standing(payment);
         if (standing == null) {
             throw notFound();
@@ -142,7 +143,10 @@ class PaymentController {
                         ours.next() == null ? null : query.after(ours.next()).at("/desk/payment"));
     }
 
-    /** Those of an open case first, then those that pay none of our refunds, then the newest. */
+    /**
+     * The money that has left the payment, in the page's order: outflows with an open case first, then those that
+     * belong to none of our refunds, and within each group the newest first.
+     */
     private static List<Entry> outflows(Standing standing) {
         Predicate<Entry> hasCase = outflow -> standing.cases().stream()
                 .filter(stored -> !stored.accepted())
@@ -183,7 +187,8 @@ class PaymentController {
                         .filter(entry -> entry.outflow().counts())
                         .collect(Collectors.toMap(
                                 entry -> entry.outflow().kind().word(), Entry::countedMinor, Long::sum));
-        // An earlier refund with a key is booked like one of ours, but another system has made it.
+        // An earlier refund that was declared with a key counts in refundedMinor like ours. Another system made it, so
+        // the bar moves it to "by others".
         long declared = standing.outflows().stream()
                 .filter(entry -> entry.operationKey() != null)
                 .map(Entry::outflow)
@@ -213,7 +218,9 @@ class PaymentController {
                 label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / percent));
     }
 
-    /** The whole payment, unless the provider named the amount of each open dispute in the payment's currency. */
+    /**
+     * The amount under dispute. A dispute whose amount is unknown, or in another currency, counts as the whole payment.
+     */
     private static long disputedMinor(Standing standing, Money captured) {
         long named = standing.openDisputes().stream()
                 .mapToLong(open ->

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Asks a provider for a payment: one that its shop never registered, or a registered one whose page may be out of date. */
+/** Reads a payment from its provider: one that its caller never registered, or one whose page may be out of date. */
 @Controller
 class PaymentLookUpController {
 
@@ -39,7 +39,10 @@ class PaymentLookUpController {
         this.properties = properties;
     }
 
-    /** As typed. {@code id} is the provider's, in any form; {@code order} is the shop's, or empty. */
+    /**
+     * The form's fields, as typed. {@code id} is the provider's id of the payment, and {@code order} the caller's, or
+     * empty.
+     */
     record Form(String provider, String id, String scope, String order) {
 
         static Form of(Map<String, String> fields) {
@@ -55,7 +58,7 @@ class PaymentLookUpController {
         }
     }
 
-    /** No shop is chosen in advance unless there is only one, because a payment cannot be moved to another shop. */
+    /** No caller is chosen in advance unless there is only one, because a payment cannot be moved to another caller. */
     @GetMapping(PATH)
     String form(@RequestParam(defaultValue = "") String id, Model model) {
         return show(new Form("", id, "", ""), model);

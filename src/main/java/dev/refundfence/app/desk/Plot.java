@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One provider's sends of the last day, as stacked bars in a box of 240 by 40 units. Templates call the public methods.
+ * A chart of one provider's sends in the last 24 hours, as stacked SVG bars in a box of 240 by 40 units. Templates call
+ * the public methods.
  *
- * @param hours those in which something was sent
+ * @param hours the counts of the hours in which something was sent
  */
 record Plot(List<Calls> hours) {
 
@@ -15,7 +16,10 @@ record Plot(List<Calls> hours) {
     private static final int STEP = 10;
     private static final double HEIGHT = 40;
 
-    /** A bar that stands on the bottom line, and covers those before it. {@code kind} is its class in the style sheet. */
+    /**
+     * A rectangle that stands on the x axis. An hour's bars overlap, the tallest at the back, and so look stacked.
+     * {@code kind} is its CSS class.
+     */
     record Bar(String kind, int x, double y, double height, Calls hour) {}
 
     public List<Bar> bars() {
@@ -28,7 +32,7 @@ record Plot(List<Calls> hours) {
                 .toList();
     }
 
-    // One failure among thousands of sends must still show.
+    // A bar is at least one unit high, so that one failure among thousands of sends still shows.
     private Bar bar(String kind, Calls hour, int count) {
         double height = count == 0 ? 0 : Math.max(1, HEIGHT * count / most());
         return new Bar(kind, (HOURS - 1 - hour.hoursAgo()) * STEP, HEIGHT - height, height, hour);

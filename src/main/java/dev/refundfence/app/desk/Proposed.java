@@ -13,12 +13,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A waiting proposal about a refund or a payment, as its approver sees it.
+ * A proposed decision about a refund or a payment, with the warnings for its approver.
  *
- * @param outflow the outflow that it names; null if it names none
- * @param contradictsProof whether it confirms or dismisses an outflow against the provider's last proof
- * @param mayBeCountedTwice whether it confirms a loss that the shop has reported, and that another report has put in doubt
- * @param outdated whether its facts have changed, so that its approval would be refused
+ * @param outflow the movement of money that the proposal names; null if it names none
+ * @param contradictsProof whether it confirms an outflow that the provider last reported as failed, or dismisses one
+ *     that the provider did not
+ * @param mayBeCountedTwice whether it confirms a loss that the caller has reported, although another report contradicts
+ *     that loss
+ * @param outdated whether the facts have changed since it was proposed, so that its approval would be refused
  */
 record Proposed(
         Resolved proposal,

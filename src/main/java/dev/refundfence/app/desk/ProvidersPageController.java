@@ -30,11 +30,11 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** How each provider is doing, pausing or resuming its sends, and reporting a top-up of its balance. */
+/** The Providers page, which shows each provider's health, pauses or resumes its sends, and reports a top-up. */
 @Controller
 class ProvidersPageController {
 
-    /** Card schemes usually decide a dispute within about two months of its last step. */
+    /** An open dispute without news for this long is flagged. Card schemes usually decide within about two months. */
     private static final Duration LONG_SILENCE = Duration.ofDays(60);
 
     private final Providers providers;
@@ -63,15 +63,16 @@ class ProvidersPageController {
     }
 
     /**
-     * One provider.
+     * What the page shows of one provider.
      *
-     * @param limit in calls per second; null if it is not configured here
-     * @param calls those of the last sixty minutes
-     * @param onTheirWay its open refunds that need no person
-     * @param oldest how long ago the first of these was accepted
+     * @param limit the rate limit in requests a second; null if the provider is not configured on this instance
+     * @param calls the counts of the last sixty minutes
+     * @param onTheirWay the number of open refunds that need no operator
+     * @param oldest how long ago the first of those was accepted
      * @param lowBalances what waits for a top-up, by currency
-     * @param silentDisputes the payments whose dispute has been open for long without a report
-     * @param refundedOutside the payment that has ended {@code only-refunder}; null if none has
+     * @param silentDisputes the payments whose dispute has long been open without a report
+     * @param refundedOutside a payment that somebody else has refunded, although the setting {@code only-refunder} says
+     *     that nobody does; null if there is none
      */
     record Card(
             ProviderControl control,
@@ -145,7 +146,7 @@ class ProvidersPageController {
                 redirect);
     }
 
-    /** {@code seen}: when the pause that the page showed began. */
+    /** {@code seen} is the start of the pause that the page showed. A later pause is not lifted. */
     @PostMapping("/desk/providers/resume")
     String resume(
             @RequestParam String provider,
@@ -160,7 +161,7 @@ class ProvidersPageController {
                 redirect);
     }
 
-    /** {@code since}: the time that the question on the page named. */
+    /** Confirms that the database was not restored from a backup after {@code since}, the time that the page showed. */
     @PostMapping("/desk/providers/not-restored")
     String notRestored(
             @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
@@ -181,7 +182,7 @@ class ProvidersPageController {
                 redirect);
     }
 
-    /** {@code done}: the message that confirms the change. */
+    /** Runs the command, and returns to the Providers page with the message {@code done} or with the refusal. */
     static String change(String done, Runnable command, CurrentUser user, RedirectAttributes redirect) {
         Notice.of(command, done, message("providers.not_changed"), user, redirect);
         return "redirect:/desk/providers";

@@ -9,12 +9,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The filters of a list, as its address has them, so that it can be shared. Empty ones are left out. */
+/** A list's filters as query parameters, so that its address can be shared. Empty ones are left out. */
 record Query(Map<String, String> values) {
 
     private static final int LONGEST_VALUE = 255;
 
-    /** Refuses other names than {@code known}: an ignored filter would show more than was asked for. */
+    /** Refuses a parameter that is not {@code known}, because an ignored filter would show more than was asked for. */
     static Query of(Map<String, String> given, List<String> known) {
         Map<String, String> values = new LinkedHashMap<>();
         given.forEach((name, value) -> {
@@ -39,7 +39,7 @@ record Query(Map<String, String> values) {
         return values.get(name);
     }
 
-    /** Null if it is not given. {@code rule} is the key of the sentence that says what the filter must be. */
+    /** Parses a filter; null if it is absent. A malformed one is refused with the message whose key is {@code rule}. */
     <T> @Nullable T read(String name, Function<String, @Nullable T> parser, String rule) {
         String text = get(name);
         T value;
@@ -54,7 +54,7 @@ record Query(Map<String, String> values) {
         return value;
     }
 
-    /** Where the page begins; null for the first. */
+    /** The cursor after which the page begins; null for the first page. */
     @Nullable
     PageCursor after() {
         return read("after", PageCursor::parse, "filter.after");
@@ -64,7 +64,7 @@ record Query(Map<String, String> values) {
         return with("after", last.text());
     }
 
-    /** An empty value removes the filter. */
+    /** A copy with this filter set. An empty value removes the filter. */
     public Query with(String name, String value) {
         Map<String, String> changed = new LinkedHashMap<>(values);
         changed.put(name, value);

@@ -10,11 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider without keys showed as refunded of the payment, before our send and after it. Amounts are minor units. Templates call the
+ * A payment's refunded total before and after our send, at a provider without idempotency keys. Such a provider shows
+ * no single refunds, so the difference is all the evidence there is. Amounts are in minor units. Templates call the
  * public methods.
  *
- * @param newest null if the payment has not been read since the send
- * @param bookingId what a booking names as the provider's refund id
+ * @param newest the latest total; null if the payment has not been read since the send
+ * @param bookingId the id to record as the provider's refund id if an operator books the refund as paid
  */
 record Reads(
         Total before,
@@ -23,10 +24,10 @@ record Reads(
         @Nullable Total newest,
         String bookingId) {
 
-    /** {@code pending}: whether a refund of the payment was still on its way. */
+    /** One reading of the total. {@code pending} says that a refund of the payment was still on its way. */
     record Total(long minor, Instant at, boolean pending) {}
 
-    /** Null unless a send with a baseline may have been carried out. */
+    /** Null unless a total was read before the latest send, and the provider may have carried that send out. */
     static @Nullable Reads of(RefundDetails details) {
         Claim send = details.claims().reversed().stream()
                 .filter(claim ->
@@ -56,7 +57,7 @@ record Reads(
         return new Total(Objects.requireNonNull(claim.refundedMinor()), at, "pending".equals(claim.outcome()));
     }
 
-    // An id that the provider has given to our send comes before what a look-up has guessed.
+    // Prefers an id that the provider gave to our send, then one that a look-up has guessed, then a placeholder.
     private static String bookingId(RefundDetails details) {
         return Stream.concat(
                         Stream.ofNullable(details.refund().providerRefundId()),
@@ -72,12 +73,12 @@ record Reads(
         return ShownRefund.localId(new ProviderKey(refund.providerKey()));
     }
 
-    /** Zero if there is no newest read. */
+    /** How much the total has risen since before the send; zero if it has not been read again. */
     public long riseMinor() {
         return newest == null ? 0 : newest.minor() - before.minor();
     }
 
-    /** Whether the newest total may still fall, so that it shows neither a payment nor a failure. */
+    /** Whether a refund was still pending at the latest reading. The total may then still fall, and proves nothing. */
     public boolean isUnsettled() {
         return newest != null && newest.pending();
     }

@@ -34,7 +34,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Reconciliation: takes a settlement file, shows its statement, and records explanations of its differences. */
+/**
+ * The Reconciliation pages. They upload a provider's settlement file, show the statement that compares it with our
+ * records, and record explanations of its differences.
+ */
 @Controller
 class ReconciliationController {
 
@@ -51,10 +54,10 @@ class ReconciliationController {
     }
 
     /**
-     * What a statement's page shows.
+     * The parameters of a statement's page.
      *
-     * @param since as typed; null or empty for the file's own period
-     * @param kind the only kind of difference to list; null or empty for the first rows of each
+     * @param since the first day to compare, as typed; null or empty for the file's own period
+     * @param kind the only kind of difference to list; null or empty for the first rows of each kind
      * @param skip how many rows of that kind are on earlier pages; null for none
      */
     record View(
@@ -153,7 +156,7 @@ class ReconciliationController {
             HttpServletRequest request,
             CurrentUser user,
             RedirectAttributes redirect) {
-        // Not a bound list, because Spring would split a single value at its commas.
+        // Not a @RequestParam list, because Spring would split a single value at its commas.
         String[] ticked = Objects.requireNonNullElse(request.getParameterValues("difference"), new String[0]);
         if (ticked.length == 0) {
             return statement(view)
@@ -178,7 +181,8 @@ class ReconciliationController {
         } else {
             Notice.refused(redirect, message("statement.changed", changed, ticked.length));
         }
-        // A new address, so that no statement is shown that was begun before this.
+        // The extra parameter makes the address new. Otherwise the browser could show a statement whose loading began
+        // before these explanations were saved.
         return new ModelAndView(
                 "redirect:" + view.link() + "&after=" + user.now().toEpochMilli());
     }

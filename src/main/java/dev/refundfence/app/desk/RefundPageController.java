@@ -66,7 +66,9 @@ class RefundPageController {
         return news(changed, message("refund.changed"), user.link(scope, key) + "&seen=" + seen);
     }
 
-    /** The answer to a page's polling. It is the last one if the page is out of date. */
+    /**
+     * Answers a page's polling: 204 if nothing has changed, and otherwise a notice and a status that ends the polling.
+     */
     static ModelAndView news(boolean changed, String text, String link) {
         return new ModelAndView(
                 "parts :: news",
@@ -74,7 +76,7 @@ class RefundPageController {
                 HttpStatusCode.valueOf(changed ? DeskSecurity.STOP_POLLING : 204));
     }
 
-    /** Only for a refund that was claimed. One that was only queued or held may have no workflow. */
+    /** The address of the refund's workflow in Temporal's UI; null if no UI is configured. */
     private @Nullable String workflow(RefundKey key) {
         String ui = properties.desk().temporalUi().replaceFirst("/$", "");
         return ui.isEmpty()

@@ -10,12 +10,13 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.batch.Batch;
 
 /**
- * Where a refund's money is. The page's headline, both answers to the customer and the next step come from this one value, so they cannot
- * contradict each other. The message about a review reason only says why a person is needed, and never whether the refund was paid.
+ * Where a refund's money is. The page's headline, both answers to the customer and the next step come from this one
+ * value, so they cannot contradict each other. The message about a review reason only says why an operator is needed,
+ * and never whether the refund was paid.
  *
- * <p>The stored state is not enough. Example: two refunds are in review because the provider has captured less than the shop has registered.
- * One was stopped before its first send, and is {@link #IN_REVIEW_UNPAID}. The other was stopped after a send whose reply was lost, and is
- * {@link #IN_REVIEW_UNKNOWN}.
+ * <p>The stored state is not enough. Example: two refunds are in review because the provider has captured less than the
+ * caller has registered. One was stopped before its first send, and is {@link #IN_REVIEW_UNPAID}. The other was stopped
+ * after a send whose reply was lost, and is {@link #IN_REVIEW_UNKNOWN}.
  */
 enum RefundStatus implements Worded {
     // Open, and certainly not paid.
@@ -29,7 +30,7 @@ enum RefundStatus implements Worded {
     CANCELLING("", "next.wait"),
     IN_REVIEW_UNPAID("warn", "next.decide"),
 
-    // The provider has it, or may have it.
+    // Open, and the provider has received the refund or may have.
     PENDING("busy", "next.wait"),
     AWAITING_BANK_DETAILS("warn", "next.remind"),
     OUTCOME_UNKNOWN("busy", "next.wait"),
@@ -37,7 +38,7 @@ enum RefundStatus implements Worded {
     IN_REVIEW_UNKNOWN("warn", "next.decide"),
     REPORTED_PAID("warn", "next.wait"),
 
-    // This refund has not paid the customer, but other money may.
+    // This refund has not paid the customer, but a dispute, a transfer or another refund may have.
     DISPUTED("warn", "next.dispute"),
     CHARGED_BACK("warn", "next.check_other_money"),
     MAYBE_PAID_OTHERWISE("warn", "next.check_other_money"),
@@ -53,10 +54,10 @@ enum RefundStatus implements Worded {
     RETURNED("bad", "advice.returned"),
     CANCELLED("", "next.none");
 
-    /** The badge's class in the style sheet. */
+    /** The badge's CSS class. */
     public final String tone;
 
-    /** The key of what staff do next, unless a review reason or a hold has more exact advice. */
+    /** The message key of what staff do next, unless a review reason or a hold has more exact advice. */
     final String nextStep;
 
     RefundStatus(String tone, String nextStep) {
@@ -77,7 +78,7 @@ enum RefundStatus implements Worded {
         };
     }
 
-    /** Our records say that the customer has the money. An open case says otherwise. */
+    /** The status of a refund that our records count as paid: {@code recorded}, unless an open case questions that. */
     private static RefundStatus ofPaid(RefundView view, RefundStatus recorded) {
         if (view.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || view.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
             return IN_REVIEW_UNKNOWN;
@@ -110,7 +111,7 @@ enum RefundStatus implements Worded {
         if (view.hasOwn(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
-        // The provider has refused the refund for now, or keeps it in a queue. Neither has paid it.
+        // For lack of funds the provider has refused the refund for now, or has queued it. Either way it is unpaid.
         if (view.waitsForTopUp() && !view.mayHaveLostSend()) {
             return unlessOtherMoney(view, AWAITING_FUNDS);
         }
@@ -145,7 +146,7 @@ enum RefundStatus implements Worded {
         String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
-            // A pause has ended, or this is an ordinary step before a send.
+            // These stops are no delay: the pause has ended, or the wait is a normal step before a send.
             case PAUSED, DAILY_BATCH, PAYMENT_UNREAD -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;

@@ -30,7 +30,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         .replace(' ', '\u00a0'),
                 Labels.failure(refund.failureCode()));
         String cause = view.cause();
-        // A return needs a new refund only if no other money has reached the customer, and the status knows that.
+        // The general advice for a returned refund is to pay it again. That is wrong if other money has reached the
+        // customer, so the status decides the next step there.
         boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
         return new RefundSummary(
                 status,
@@ -56,7 +57,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         "summary.deadline",
                         Objects.requireNonNull(view.bankDetailsWait()).until(),
                         user);
-            // The refund's own times may be those of the declaration, so only its outflow has the date.
+            // An earlier refund's own timestamps may say when it was declared. Only its outflow has the day it was
+            // made.
             case REFUNDED_EARLIER ->
                 view.standing().outflows().stream()
                         .flatMap(own -> Stream.ofNullable(own.outflow().madeBy()))

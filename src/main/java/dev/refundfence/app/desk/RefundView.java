@@ -35,13 +35,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The view model of one refund: the facts that its pages show. Templates call the public methods.
  *
- * @param standing what a decision rests on; read before the rest
- * @param work its entry in the inbox; null if it waits for nobody
- * @param isPaused whether its provider's sends are paused
- * @param batchState null for a single refund
+ * @param standing the facts on which a decision is based, with their version
+ * @param work the refund's entry in the inbox; null if it waits for no operator
+ * @param isPaused whether sends to its provider are paused
+ * @param batchState null unless the refund belongs to a batch
  * @param place its place in the queue; null unless it is queued for its send
  * @param mayHaveLostSend whether it is open and a restored database may lack the record of a send
- * @param others the events about other refunds of the same payment
+ * @param others one event for each of the payment's other refunds that is paid or open
+ * @param events the refund's timeline, oldest first
  */
 record RefundView(
         RefundDetails details,
@@ -85,7 +86,9 @@ record RefundView(
         return RefundState.of(refund().state());
     }
 
-    /** The review reason, case reason or hold that it waits for, as the inbox names them; null if there is none. */
+    /**
+     * Why the refund waits: a review reason, a case reason or a hold, as the inbox names them; null if there is none.
+     */
     public @Nullable String cause() {
         if (work != null) {
             return work.reason();
@@ -108,12 +111,15 @@ record RefundView(
                         .orElse(null);
     }
 
-    /** Whether the user may be about to pay a debt that other money has settled. */
+    /** Whether to warn that the customer may already have the money, before the user pays or decides this refund. */
     public boolean needsWarning() {
         return (!others.isEmpty() || doubt() != null) && (isUnpaid() || work != null);
     }
 
-    /** Why the customer may have the money in spite of this refund's state, as a message key; null if nothing suggests that. */
+    /**
+     * The message key of the strongest sign that the customer may already have the money, such as a dispute or a refund
+     * in the provider's dashboard; null if there is no such sign.
+     */
     public @Nullable String doubt() {
         if (standing.disputed()) {
             return "doubt.disputed";
@@ -150,7 +156,10 @@ record RefundView(
                 && own.outflow().reference().equals(Outflow.transferOf(proposal.id()));
     }
 
-    /** The largest first, so that small ones cannot push them off the page. */
+    /**
+     * The payment's other outflows that may already have paid this refund's debt. The largest come first, so that small
+     * ones cannot push them off the page.
+     */
     public List<Entry> suspects() {
         return standing.suspects().stream()
                 .sorted(Comparator.comparingLong(Entry::countedMinor).reversed())
@@ -168,12 +177,12 @@ record RefundView(
         return standing.laterRefunds().stream().limit(MOST_LISTED).toList();
     }
 
-    /** Whether an open case is the cause that the page names. */
+    /** Whether the refund's {@link #cause} is an open case, which is decided on the payment's page. */
     public boolean waitsForCase() {
         return standing.cases().stream().anyMatch(stored -> !stored.accepted() && isCause(stored));
     }
 
-    /** The open cases besides that one. */
+    /** The open cases other than the one that is the refund's {@link #cause}. */
     public List<Standing.StoredCase> furtherCases() {
         return standing.cases().stream()
                 .filter(stored -> !stored.accepted() && !isCause(stored))
@@ -186,7 +195,10 @@ record RefundView(
                 && work.reason().equals(stored.reason().word());
     }
 
-    /** Null unless it was sent to a provider without keys, and is open or was looked up since. */
+    /**
+     * The payment's refunded totals around our send. Null unless the refund was sent to a provider without idempotency
+     * keys, and is still open or was looked up after the send.
+     */
     public @Nullable Reads reads() {
         Reads reads = Reads.of(details);
         return reads == null || (reads.newest() == null && state().isClosed()) ? null : reads;
@@ -204,7 +216,7 @@ record RefundView(
         return standing.cases().stream().anyMatch(stored -> !stored.accepted() && stored.reason() == reason);
     }
 
-    /** Whether money of this kind counts for this refund, confirmed or not. */
+    /** Whether an outflow of this kind is counted as paying this refund, confirmed or not. */
     boolean hasOwn(Outflow.Kind kind) {
         return own(kind).findAny().isPresent();
     }
@@ -213,7 +225,9 @@ record RefundView(
         return standing.outflows().stream().map(Entry::outflow).filter(own -> own.kind() == kind && own.counts());
     }
 
-    /** The provider's refunds for this one that are paid or on their way, and that no report has put in doubt. */
+    /**
+     * This refund's outflows that the provider has confirmed as paid or pending, and that no later report contradicts.
+     */
     private Stream<Outflow> confirmedByProvider() {
         return own(Outflow.Kind.REFUND)
                 .filter(own -> own.isConfirmed() && !own.status().isInDoubt());
@@ -239,14 +253,15 @@ record RefundView(
 
     /** Whether the provider has accepted this refund and not finished it. */
     boolean isPending() {
-        // At a provider without keys, a look-up says "pending" of anybody's refund of the payment.
+        // A provider without keys reports "pending" for the whole payment, even if the pending refund is somebody
+        // else's.
         boolean isOurs =
                 refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
         return confirmedByProvider().anyMatch(Outflow::isPending)
                 || (isOurs && pendingReply().isPresent());
     }
 
-    /** Null unless the provider's newest reply says that it waits for them. */
+    /** Null unless the provider's newest reply says that it waits for the customer's bank details. */
     @Nullable
     BankDetailsWait bankDetailsWait() {
         return pendingReply()
@@ -255,7 +270,8 @@ record RefundView(
                 .orElse(null);
     }
 
-    // A webhook may be older than it seems, and a call that failed says nothing new.
+    // The provider's newest reply, if it says "pending". Unverified webhooks are skipped, because they may arrive late,
+    // and so are failed calls, which say nothing new.
     private Optional<Observation> pendingReply() {
         return details.evidence().reversed().stream()
                 .filter(seen -> seen.verified() && !seen.outcome().matches("unknown|not_sent"))
@@ -263,7 +279,7 @@ record RefundView(
                 .filter(seen -> seen.outcome().equals("pending"));
     }
 
-    /** False only if the provider has certainly carried out no send, and has reported no refund. */
+    /** False only if it is certain that the provider has carried out no send, and has reported no refund. */
     boolean mayBePaid() {
         return mayHaveLostSend
                 || hasOwn(Outflow.Kind.REFUND)
@@ -278,12 +294,15 @@ record RefundView(
         return details.claims().stream().filter(claim -> claim.kind().equals("send") && claim.calledAt() != null);
     }
 
-    /** Whether another system has made it, and its caller has declared it as an earlier refund of the payment. */
+    /** Whether another system made this refund, and its caller has declared it as an earlier refund of the payment. */
     public boolean isDeclared() {
         return passed(Cause.DECLARED);
     }
 
-    /** The provider's newest answer; null if none, or if it names no amount. Any reviewer can write a settlement file. */
+    /**
+     * The provider's newest verified answer; null if there is none, or if it names no amount. Lines of settlement files
+     * are left out, because any reviewer can upload a file of their own making.
+     */
     public @Nullable Observation report() {
         return details.evidence().reversed().stream()
                 .filter(seen -> seen.verified() && !seen.kind().equals("settlement"))
@@ -292,7 +311,10 @@ record RefundView(
                 .orElse(null);
     }
 
-    /** Whether the waiting proposal books what {@link #report} does not have, or denies a refund that it has. */
+    /**
+     * Whether the waiting proposal disagrees with the provider: it books an id or an amount that the provider has not
+     * reported, or treats the refund as unpaid although the provider's answer suggests otherwise.
+     */
     public boolean contradictsReport() {
         Resolved proposal = proposal();
         Observation report = report();
@@ -327,7 +349,7 @@ record RefundView(
     /** The newest line of a settlement file that has another amount than our records; null if there is none. */
     public @Nullable Observation differingLine() {
         Money recorded = recordedAmount();
-        // A line in the payout's currency is no mismatch, and cannot be compared.
+        // A line in another currency may be a converted payout, so it counts only if it was stored as a mismatch.
         return details.evidence().reversed().stream()
                 .filter(RefundView::hasAmount)
                 .filter(seen -> seen.kind().equals("settlement")
@@ -342,7 +364,10 @@ record RefundView(
         return seen.amountMinor() != null && seen.currency() != null && Money.isCurrency(seen.currency());
     }
 
-    /** The proposal that waits for approval, even if it is outdated; null if none. A send has a page of its own. */
+    /**
+     * The proposed decision that waits for approval, even if it is outdated; null if there is none. The approval of a
+     * new refund is left out, because it has a page of its own.
+     */
     public @Nullable Resolved proposal() {
         Long id = standing.proposal() != null || work == null ? standing.proposal() : work.awaitingApproval();
         return details.resolutions().stream()
@@ -356,18 +381,18 @@ record RefundView(
         return standing.offered().stream().anyMatch(choice -> choice.resolution() == Resolution.PAID_ANOTHER_WAY);
     }
 
-    /** Whether its caller last heard that it has ended without paying the customer. */
+    /** Whether the refund has failed or was returned, and was not paid in another way. */
     public boolean isUnpaid() {
         return (state() == RefundState.FAILED || state() == RefundState.RETURNED)
                 && !Cause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());
     }
 
-    /** Whether its state was ever changed for this cause. */
+    /** Whether any of the refund's state transitions had this cause. */
     boolean passed(Cause cause) {
         return details.transitions().stream().anyMatch(change -> change.cause().equals(cause.word()));
     }
 
-    /** The query that names this refund. */
+    /** The query string that selects this refund in the desk's addresses. */
     public String query() {
         return "?scope=" + refund().scope() + "&key=" + CurrentUser.encode(refund().operationKey());
     }

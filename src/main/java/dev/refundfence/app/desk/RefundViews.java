@@ -67,7 +67,8 @@ final class RefundViews {
     /** Throws a {@link ProblemException} if there is no such refund. */
     RefundView read(String scope, String operationKey, CurrentUser user) {
         RefundKey key = key(scope, operationKey);
-        // First, so that a decision is never bound to newer facts than the page shows.
+        // Read before the details. If the refund changes in between, a form carries the older version and is refused,
+        // so nobody decides on facts that the page did not show.
         Standing standing = standing(key);
         RefundDetails details = refunds.details(key);
         if (details == null) {
@@ -122,7 +123,7 @@ final class RefundViews {
         return standing;
     }
 
-    /** Only its row; null if there is no such refund. */
+    /** Reads only the refund's own row; null if there is no such refund. */
     RefundDetails.@Nullable Refund find(String scope, String operationKey) {
         return Scope.isValid(scope) && OperationKey.isValid(operationKey)
                 ? Optional.ofNullable(refunds.find(key(scope, operationKey)))
@@ -131,7 +132,7 @@ final class RefundViews {
                 : null;
     }
 
-    /** The address of its payment at the provider; null if none is known. */
+    /** The address of the refund's payment in the provider's dashboard; null if none is known. */
     @Nullable
     String dashboard(RefundView view) {
         String name = view.refund().provider();

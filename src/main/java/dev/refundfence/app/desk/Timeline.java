@@ -28,16 +28,16 @@ import org.springframework.util.StringUtils;
 /** Merges a refund's calls, answers, changes and decisions into one list in plain words. */
 final class Timeline {
 
-    // Together these keep the page small. The operator API has everything.
+    // These limits keep the page small. The operator API returns the full history.
     private static final int MOST_EVENTS = 60;
     private static final int MOST_DECISIONS = 20;
     private static final int MOST_PAYLOADS = 8;
     private static final int LONGEST_PAYLOAD = 1_000;
 
     /**
-     * One entry.
+     * One entry of the timeline.
      *
-     * @param tone the class of its mark: {@code good}, {@code bad}, {@code warn} or empty
+     * @param tone the CSS class of its marker: {@code good}, {@code bad}, {@code warn} or empty
      * @param english the provider's own explanation; empty if there is none
      * @param payload the provider's code and reply, for engineers; empty if there is none
      */
@@ -59,7 +59,7 @@ final class Timeline {
         this.user = user;
     }
 
-    /** Oldest first, and never empty. */
+    /** A refund's timeline, oldest first and never empty. */
     static List<Event> of(
             RefundDetails details, Standing standing, Background background, List<Event> others, CurrentUser user) {
         Timeline line = new Timeline(details, user);
@@ -94,7 +94,7 @@ final class Timeline {
         return line.shortened();
     }
 
-    /** The other refunds among {@code ofPayment}. */
+    /** One event for each refund in {@code ofPayment}, except the one that {@code details} describes. */
     static List<Event> others(RefundDetails details, List<Refund> ofPayment, CurrentUser user) {
         Timeline line = new Timeline(details, user);
         for (Refund other : ofPayment) {
@@ -163,7 +163,7 @@ final class Timeline {
                 ? user.money(seen.amountMinor(), seen.currency())
                 : null;
 
-        // The title of a look-up by the total says it all, and its id may be only what a booking would use.
+        // A look-up that read the payment's total has its amount in the title, and its refund id may be a placeholder.
         String detail = total == null ? join(" · ", amount, seen.providerRefundId()) : "";
         String payload = withPayload ? StringUtils.truncate(seen.payload(), LONGEST_PAYLOAD) : null;
         String explanation = Objects.requireNonNullElse(seen.reason(), "");
@@ -174,7 +174,7 @@ final class Timeline {
         return Stream.of(first, second).filter(StringUtils::hasLength).collect(Collectors.joining(separator));
     }
 
-    /** The payment's refunded total, if this is a look-up that was judged by it; else null. */
+    /** The payment's refunded total that this look-up has read, at a provider without keys; otherwise null. */
     private @Nullable Long totalRead(Observation seen) {
         return details.claims().stream()
                 .filter(claim -> !claim.kind().equals("send") && Objects.equals(seen.attempt(), claim.attempt()))
@@ -185,7 +185,7 @@ final class Timeline {
 
     private void suspect(Outflow outflow) {
         Instant since = outflow.countedAt();
-        // An earlier refund had left before it was declared.
+        // Declared earlier refunds are left out: their time is that of the declaration, not of the payment.
         if (!outflow.isHistory()
                 && since != null
                 && since.isAfter(details.refund().createdAt())) {
@@ -198,7 +198,8 @@ final class Timeline {
         List<Event> events = new ArrayList<>();
         for (Resolved decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MOST_DECISIONS), resolutions.size())) {
-            // The request for a refund is its proposal, and its rejection is a change of its state.
+            // For the approval of a new refund, only the approval is added. The timeline already shows the proposal as
+            // the request, and a rejection as the cancel.
             if (decided.resolution().equals(Resolution.SEND_WORD)) {
                 if (decided.approvedAt() != null) {
                     events.add(new Event(

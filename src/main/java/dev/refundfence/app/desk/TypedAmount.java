@@ -4,14 +4,14 @@ import dev.refundfence.app.text.Amounts;
 import dev.refundfence.core.Money;
 import java.math.BigDecimal;
 
-/** Reads an amount of a form, and explains a wrong one in the user's language. */
+/** Parses an amount that was typed into a form, and explains a wrong one in the user's language. */
 final class TypedAmount {
 
     static final String TAIWAN_DOLLAR = "TWD";
 
     private TypedAmount() {}
 
-    /** In minor units. Throws a {@code ProblemException} that says what an amount must look like. */
+    /** Returns minor units, or throws a {@code ProblemException} that says what an amount must look like. */
     static long minor(String text, String currency) {
         Money amount = Amounts.parse(text, currency);
         if (amount != null) {

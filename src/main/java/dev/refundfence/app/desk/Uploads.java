@@ -16,7 +16,10 @@ import org.springframework.util.StringUtils;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 
-/** The forms that carry a file. They have a servlet of their own, so that no other path makes the server parse or store one. */
+/**
+ * Configures the forms that upload a file. They have a servlet of their own, so that no other path makes the server
+ * parse or store a multipart body.
+ */
 @Configuration(proxyBeanMethods = false)
 class Uploads {
 
@@ -25,7 +28,7 @@ class Uploads {
 
     private static final Set<String> PATHS = Set.of(BatchFileController.UPLOAD, ReconciliationController.UPLOAD);
 
-    // In bytes: the parts' headers and the form's other fields.
+    // The bytes allowed for the multipart headers and the form's other fields.
     private static final int AROUND_THE_FILE = 2_000;
     private static final int IN_MEMORY = 65_536;
 
@@ -38,19 +41,23 @@ class Uploads {
         return servlet;
     }
 
-    /** Null if the form has none. */
+    /** The uploaded file; null if the form has none. */
     static @Nullable Part file(HttpServletRequest request) throws IOException, ServletException {
         return StringUtils.startsWithIgnoreCase(request.getContentType(), "multipart/form-data")
                 ? request.getPart("file")
                 : null;
     }
 
-    /** By the decoded path, as the servlet is chosen. */
+    /**
+     * Compares the decoded path, as the container does when it chooses the servlet, so no spelling escapes the check.
+     */
     static boolean isUpload(HttpServletRequest request) {
         return !request.getMethod().equals("GET") && PATHS.contains(request.getServletPath());
     }
 
-    /** Null if the body is small enough. Browsers always name the length of a form. */
+    /**
+     * The error page for a body that is too large or has no Content-Length, which browsers always send; otherwise null.
+     */
     static ErrorPages.@Nullable Failure tooLarge(HttpServletRequest request) {
         long length = request.getContentLengthLong();
         return length >= 0 && length <= LARGEST + AROUND_THE_FILE

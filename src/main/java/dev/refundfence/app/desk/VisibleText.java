@@ -12,7 +12,7 @@ import org.thymeleaf.postprocessor.IPostProcessor;
 import org.thymeleaf.postprocessor.PostProcessor;
 import org.thymeleaf.templatemode.TemplateMode;
 
-/** Replaces Unicode's direction controls in the text of every page, because they can make 1000 read as 0001. */
+/** Replaces Unicode's text direction controls on every page. In a caller's text they could make 1000 read as 0001. */
 @Component
 final class VisibleText extends AbstractDialect implements IPostProcessorDialect {
 
@@ -33,7 +33,7 @@ final class VisibleText extends AbstractDialect implements IPostProcessorDialect
         return Set.of(new PostProcessor(TemplateMode.HTML, Replacer.class, 0));
     }
 
-    /** Thymeleaf makes one for each page. */
+    /** Thymeleaf creates an instance for each page that it renders. */
     public static final class Replacer extends AbstractTemplateHandler {
 
         @Override

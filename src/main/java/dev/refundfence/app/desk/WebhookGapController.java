@@ -11,7 +11,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The forms of the providers page by which two operators accept a webhook gap. */
+/**
+ * The forms on the Providers page by which two operators accept a webhook gap: a period whose webhooks may have been
+ * lost in a database failover.
+ */
 @Controller
 class WebhookGapController {
 
