@@ -42,8 +42,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class ApprovalController {
 
     private static final String LIST = "/desk/approvals";
-    private static final int PAGE = 50;
-    private static final int OTHER_REFUNDS = 10;
+    private static final int PAGE_SIZE = 50;
+    private static final int MAX_OTHER_REFUNDS = 10;
 
     private final ReviewService service;
     private final WorkList work;
@@ -96,27 +96,27 @@ class ApprovalController {
     @GetMapping(LIST)
     String list(@RequestParam Map<String, String> given, CurrentUser user, Model model) {
         Query query = Query.of(given, List.of("after"));
-        List<OpenReview> found = work.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE + 1);
+        List<OpenReview> found = work.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
         List<Waiting> waiting = found.stream()
-                .limit(PAGE)
+                .limit(PAGE_SIZE)
                 .flatMap(item -> Stream.ofNullable(waiting(RefundViews.key(item.scope(), Labels.name(item)))))
                 .toList();
-        List<Waiting> others =
+        List<Waiting> ofOthers =
                 waiting.stream().filter(refund -> !isOwn(refund, user)).toList();
-        List<Waiting> plain = others.stream()
+        List<Waiting> withoutWarning = ofOthers.stream()
                 .filter(refund -> refund.other().equals(OtherMoney.NONE))
                 .toList();
         model.addAttribute("waiting", waiting)
-                .addAttribute("others", others)
-                .addAttribute("plain", plain)
+                .addAttribute("others", ofOthers)
+                .addAttribute("plain", withoutWarning)
                 .addAttribute(
                         "sums",
-                        user.sums(plain.stream()
+                        user.sums(withoutWarning.stream()
                                 .map(Waiting::refund)
                                 .map(refund -> new Money(refund.amountMinor(), refund.currency()))
                                 .toList()));
-        if (found.size() > PAGE) {
-            OpenReview last = found.get(PAGE - 1);
+        if (found.size() > PAGE_SIZE) {
+            OpenReview last = found.get(PAGE_SIZE - 1);
             model.addAttribute(
                     "later",
                     query.after(new PageCursor(last.since(), last.id())).at(LIST));
@@ -146,7 +146,7 @@ class ApprovalController {
                                         refund.scope(),
                                         waiting.refund().paymentId(),
                                         waiting.refund().amountMinor(),
-                                        OTHER_REFUNDS)
+                                        MAX_OTHER_REFUNDS)
                                 .stream()
                                 .filter(other -> !other.operationKey().equals(key))
                                 .toList());
@@ -199,9 +199,9 @@ class ApprovalController {
             Consumer<Seen> decision) {
         String[] chosen = Objects.requireNonNullElse(
                 form.getParameterValues(form.getParameter("all") == null ? "refund" : "listed"), new String[0]);
-        if (chosen.length == 0 || chosen.length > PAGE) {
+        if (chosen.length == 0 || chosen.length > PAGE_SIZE) {
             Notice.refused(
-                    redirect, message(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE));
+                    redirect, message(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE_SIZE));
             return "redirect:" + LIST;
         }
         List<Message> refusals = new ArrayList<>();

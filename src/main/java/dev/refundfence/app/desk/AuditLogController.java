@@ -21,8 +21,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 class AuditLogController {
 
     private static final String PATH = "/desk/audit";
-    private static final int PAGE = 40;
-    private static final int BATCH = 1_000;
+    private static final int PAGE_SIZE = 40;
+    private static final int EXPORT_PAGE_SIZE = 1_000;
     private static final List<String> FILTERS = List.of("who", "action", "key", "from", "to", "zone", "after");
     private static final List<String> COLUMNS = List.of(
             "at",
@@ -61,17 +61,17 @@ class AuditLogController {
         Days days = Days.of(given, user.zone());
         Query query = days.in(given).with("after", "");
         // One extra entry shows whether another page follows.
-        List<Entry> entries = log.page(filter(query, days), given.after(), PAGE + 1);
+        List<Entry> entries = log.page(filter(query, days), given.after(), PAGE_SIZE + 1);
         model.addAttribute("query", query)
                 .addAttribute("days", days)
                 .addAttribute("actions", ACTIONS)
                 .addAttribute("operators", operators)
-                .addAttribute("entries", entries.stream().limit(PAGE).toList())
+                .addAttribute("entries", entries.stream().limit(PAGE_SIZE).toList())
                 .addAttribute("isFirst", given.after() == null)
                 .addAttribute(
                         "older",
-                        entries.size() > PAGE
-                                ? query.after(entries.get(PAGE - 1).cursor()).at(PATH)
+                        entries.size() > PAGE_SIZE
+                                ? query.after(entries.get(PAGE_SIZE - 1).cursor()).at(PATH)
                                 : null);
         return "audit";
     }
@@ -83,10 +83,10 @@ class AuditLogController {
         Days days = Days.of(query, user.zone());
         AuditLog.Filter filter = filter(query, days);
         downloads.send(user, "audit-log", query, response, COLUMNS, csv -> {
-            List<Entry> batch = log.page(filter, null, BATCH);
+            List<Entry> batch = log.page(filter, null, EXPORT_PAGE_SIZE);
             while (!batch.isEmpty()) {
                 batch.forEach(entry -> write(csv, entry, days.zone()));
-                batch = log.page(filter, batch.getLast().cursor(), BATCH);
+                batch = log.page(filter, batch.getLast().cursor(), EXPORT_PAGE_SIZE);
             }
         });
     }

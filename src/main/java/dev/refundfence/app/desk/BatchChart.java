@@ -28,7 +28,7 @@ record BatchChart(
     private static final double HEIGHT = 40;
 
     // The order of the bar's parts. Ended refunds come first, so that the bar fills from the left.
-    private static final List<Outcome> ORDER = List.of(
+    private static final List<Outcome> BAR_ORDER = List.of(
             Outcome.PAID,
             Outcome.FAILED,
             Outcome.CANCELLED,
@@ -41,7 +41,7 @@ record BatchChart(
     public List<BarPart> parts() {
         List<BarPart> parts = new ArrayList<>();
         double start = 0;
-        for (Outcome outcome : ORDER) {
+        for (Outcome outcome : BAR_ORDER) {
             double width = 100.0 * lines(outcome) / progress.batch().lines();
             if (width > 0) {
                 parts.add(new BarPart("line_outcome." + outcome.word(), outcome.word(), lines(outcome), start, width));
@@ -100,17 +100,17 @@ record BatchChart(
     public String forecast() {
         Point now = points.getLast();
         int ended = now.paid() + now.unpaid();
-        return corner(now.at(), ended) + " " + corner(end(), ended + lines(Outcome.WAITING));
+        return svgPoint(now.at(), ended) + " " + svgPoint(end(), ended + lines(Outcome.WAITING));
     }
 
     private String area(ToIntFunction<Point> lines) {
         return points.stream()
-                        .map(point -> corner(point.at(), lines.applyAsInt(point)))
+                        .map(point -> svgPoint(point.at(), lines.applyAsInt(point)))
                         .collect(Collectors.joining(" "))
-                + " " + corner(points.getLast().at(), 0);
+                + " " + svgPoint(points.getLast().at(), 0);
     }
 
-    private String corner(Instant at, int lines) {
+    private String svgPoint(Instant at, int lines) {
         return String.format(
                 Locale.ROOT,
                 "%.2f,%.2f",

@@ -34,12 +34,12 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class BatchPagesController {
 
-    private static final int PAGE = 50;
+    private static final int PAGE_SIZE = 50;
     private static final int PREVIEWED_LINES = 10;
     private static final int PLOT_STEPS = 80;
 
     // Counting a batch's lines takes longer the more it has, so the page of a large one asks less often.
-    private static final int LEAST_POLL_SECONDS = 2;
+    private static final int MIN_POLL_SECONDS = 2;
     private static final int LINES_PER_POLL_SECOND = 50_000;
 
     private final Batches batches;
@@ -70,12 +70,12 @@ class BatchPagesController {
 
     @GetMapping("/desk/batches")
     String list(@RequestParam @Nullable Long before, Model model) {
-        List<Batch> page = batches.list(null, before, PAGE);
+        List<Batch> page = batches.list(null, before, PAGE_SIZE);
         model.addAttribute("batches", page)
                 .addAttribute("isFirst", before == null)
                 .addAttribute(
                         "older",
-                        page.size() < PAGE
+                        page.size() < PAGE_SIZE
                                 ? null
                                 : "/desk/batches?before=" + page.getLast().id());
         return "batches";
@@ -90,8 +90,8 @@ class BatchPagesController {
         }
         ModelAndView page = progress("batch", batch, user);
         if (batch.endedAt() == null && !still) {
-            page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stage(batch))
-                    .addObject("every", LEAST_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);
+            page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stateToken(batch))
+                    .addObject("every", MIN_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);
         }
         return page;
     }
@@ -104,13 +104,13 @@ class BatchPagesController {
     ModelAndView refresh(
             @RequestParam long id, @RequestParam String seen, CurrentUser user, HttpServletResponse response) {
         Batch batch = find(id);
-        if (!stage(batch).equals(seen)) {
+        if (!stateToken(batch).equals(seen)) {
             response.setHeader("HX-Refresh", "true");
         }
         return progress("batch-parts :: live", batch, user);
     }
 
-    private static String stage(Batch batch) {
+    private static String stateToken(Batch batch) {
         return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null);
     }
 
@@ -164,13 +164,13 @@ class BatchPagesController {
             @RequestParam(defaultValue = "0") int after,
             Model model) {
         Batch batch = find(id);
-        List<LineResult> lines = reports.lines(id, verdict, after, PAGE);
+        List<LineResult> lines = reports.lines(id, verdict, after, PAGE_SIZE);
         model.addAttribute("batch", batch)
                 .addAttribute("verdict", verdict)
                 .addAttribute("verdicts", Verdict.values())
                 .addAttribute("lines", lines)
                 .addAttribute(
-                        "next", lines.size() < PAGE ? null : lines.getLast().line());
+                        "next", lines.size() < PAGE_SIZE ? null : lines.getLast().line());
         return "batch-lines";
     }
 
@@ -187,12 +187,12 @@ class BatchPagesController {
             Notice.refused(redirect, message("batch.repeats_unconfirmed"));
             return back(id);
         }
-        return tell(id, batches.start(id, Actor.operator(user.name()), digest), message("batch.approved"), redirect);
+        return showResult(id, batches.start(id, Actor.operator(user.name()), digest), message("batch.approved"), redirect);
     }
 
     @PostMapping("/desk/batch/pause")
     String pause(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
-        return tell(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
+        return showResult(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
     }
 
     /**
@@ -206,11 +206,11 @@ class BatchPagesController {
             Notice.refused(redirect, message("batch.paused_again"));
             return back(id);
         }
-        return tell(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
+        return showResult(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
     }
 
     @PostMapping("/desk/batch/topped-up")
-    String toppedUp(
+    String reportTopUp(
             @RequestParam long id,
             @RequestParam String provider,
             @RequestParam String reason,
@@ -245,11 +245,11 @@ class BatchPagesController {
             return "redirect:/desk/batch/cancel?id=" + id;
         }
         String why = ResolutionBody.text("reason", reason.strip());
-        return tell(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
+        return showResult(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
     }
 
     /** Shows a refusal or else the message {@code done}, if there is one, and returns to the batch's page. */
-    private static String tell(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
+    private static String showResult(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
         if (answer instanceof Answer.Refused refused) {
             Notice.refused(redirect, message("obstacle." + refused.obstacle().word()));
         } else if (done != null) {

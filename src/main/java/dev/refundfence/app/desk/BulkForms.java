@@ -44,9 +44,9 @@ final class BulkForms {
 
     static final int MOST_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
-    private static final int MOST_BYTES = 130_000;
+    private static final int MAX_ROWS_BYTES = 130_000;
 
-    private static final Set<String> SHOWN_BY_PROVIDER = Set.of(
+    private static final Set<String> CAUSES_WITH_A_PROVIDER_REFUND = Set.of(
             ReviewReason.AMOUNT_MISMATCH.word(),
             ReviewReason.DIFFERENCE_UNCLEAR.word(),
             ReviewReason.AMBIGUOUS_LOOKUP.word(),
@@ -79,16 +79,16 @@ final class BulkForms {
         BulkForm(String kind, List<Row> rows, List<Choice> choices) {
             this(
                     kind,
-                    fitting(rows),
+                    rowsThatFit(rows),
                     choices,
-                    rows.size() == MOST_ROWS || fitting(rows).size() < rows.size());
+                    rows.size() == MOST_ROWS || rowsThatFit(rows).size() < rows.size());
         }
 
-        private static List<Row> fitting(List<Row> rows) {
+        private static List<Row> rowsThatFit(List<Row> rows) {
             int bytes = 0;
             for (int i = 0; i < rows.size(); i++) {
                 bytes += rows.get(i).bytes();
-                if (bytes > MOST_BYTES) {
+                if (bytes > MAX_ROWS_BYTES) {
                     return rows.subList(0, i);
                 }
             }
@@ -225,9 +225,9 @@ final class BulkForms {
         items(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
-            boolean isAlone =
+            boolean needsOwnPage =
                     !Worded.parse(Resolution.class, proposal.resolution()).isAllowedInBulk();
-            String value = isAlone || proposal.proposedBy().equalsIgnoreCase(user.name())
+            String value = needsOwnPage || proposal.proposedBy().equalsIgnoreCase(user.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
             OpenReview item = Objects.requireNonNull(items.get(proposal.id()));
@@ -244,13 +244,13 @@ final class BulkForms {
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            rows.add(row(value, item, detail, isAlone ? message("many.open_to_approve") : warning(item), user));
+            rows.add(row(value, item, detail, needsOwnPage ? message("many.open_to_approve") : warning(item), user));
         }
         return rows;
     }
 
     private String warning(OpenReview item) {
-        if (SHOWN_BY_PROVIDER.contains(item.reason())) {
+        if (CAUSES_WITH_A_PROVIDER_REFUND.contains(item.reason())) {
             return message("many.provider_shows");
         }
         // An entry about a payment, not a refund, always involves other money, so it always gets the warning.

@@ -55,7 +55,7 @@ class DeskConfiguration implements WebMvcConfigurer {
     // Otherwise Thymeleaf takes the content type from the address, and sends an error page at statement.txt as plain
     // text.
     @Bean
-    InitializingBean pagesAreHtml(ObjectProvider<ThymeleafViewResolver> views) {
+    InitializingBean forceHtmlContentType(ObjectProvider<ThymeleafViewResolver> views) {
         return () -> views.ifAvailable(resolver -> resolver.setForceContentType(true));
     }
 

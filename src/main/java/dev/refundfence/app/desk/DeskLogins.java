@@ -52,10 +52,10 @@ final class DeskLogins {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeskLogins.class);
 
-    private static final String PAGE = "/desk/login";
+    private static final String LOGIN_PAGE = "/desk/login";
 
     // A session ends this long after the login, however much it is used.
-    private static final Duration LONGEST = Duration.ofHours(12);
+    private static final Duration MAX_SESSION_AGE = Duration.ofHours(12);
 
     // The names of the session's attributes.
     private static final String LOGIN = "login";
@@ -97,7 +97,7 @@ final class DeskLogins {
     void configure(HttpSecurity http) {
         http.securityContext(
                         context -> context.securityContextRepository(new RequestAttributeSecurityContextRepository()))
-                .formLogin(form -> form.loginPage(PAGE)
+                .formLogin(form -> form.loginPage(LOGIN_PAGE)
                         .usernameParameter("name")
                         .authenticationDetailsSource(RequestRules::sender)
                         .successHandler(this::passwordAccepted)
@@ -106,10 +106,10 @@ final class DeskLogins {
                         // A site on another port may have planted a second cookie. Both sessions end.
                         .addLogoutHandler((request, response, operator) ->
                                 sessions.resolveSessionIds(request).forEach(sessions::deleteById))
-                        .logoutSuccessUrl(PAGE + "?why=out"));
+                        .logoutSuccessUrl(LOGIN_PAGE + "?why=out"));
         if (properties.sso().isOn()) {
-            http.addFilterBefore(this::aroundSignOn, OAuth2AuthorizationRequestRedirectFilter.class)
-                    .oauth2Login(login -> sso.configure(login.loginPage(PAGE)
+            http.addFilterBefore(this::filterSignOn, OAuth2AuthorizationRequestRedirectFilter.class)
+                    .oauth2Login(login -> sso.configure(login.loginPage(LOGIN_PAGE)
                             .authorizedClientRepository(clients)
                             .successHandler(this::signOnAccepted)
                             .failureHandler((request, response, failure) -> {
@@ -120,7 +120,7 @@ final class DeskLogins {
 
     private void passwordAccepted(HttpServletRequest request, HttpServletResponse response, Authentication operator)
             throws IOException {
-        start(request, operator.getName(), request.getParameter("name").trim(), null);
+        startSession(request, operator.getName(), request.getParameter("name").trim(), null);
         response.sendRedirect(request.getContextPath() + next(request));
     }
 
@@ -129,7 +129,7 @@ final class DeskLogins {
             throws IOException {
         String why = refusal instanceof Logins.TooManyException ? "too_many" : "wrong";
         response.sendRedirect(
-                request.getContextPath() + PAGE + "?why=" + why + "&next=" + CurrentUser.encode(next(request)));
+                request.getContextPath() + LOGIN_PAGE + "?why=" + why + "&next=" + CurrentUser.encode(next(request)));
     }
 
     private static String next(HttpServletRequest request) {
@@ -138,7 +138,7 @@ final class DeskLogins {
 
     // Limits how often one sender may begin a single sign-on. That needs no login, but each one stores a session and
     // allows a request to the issuer.
-    private void aroundSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
+    private void filterSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         String path = request.getServletPath();
@@ -173,7 +173,7 @@ final class DeskLogins {
             throw DeskProblem.DESK_ROLE.because("login.sso_no_role");
         }
         logins.signOnSucceeded(RequestRules.sender(request));
-        start(request, login.name(), login.name(), grant);
+        startSession(request, login.name(), login.name(), grant);
         response.sendRedirect(request.getContextPath() + next);
     }
 
@@ -185,7 +185,7 @@ final class DeskLogins {
     }
 
     /** Always starts a new session, so that a cookie which was planted before the login is useless (session fixation). */
-    private void start(HttpServletRequest request, String person, String name, @Nullable Grant grant) {
+    private void startSession(HttpServletRequest request, String person, String name, @Nullable Grant grant) {
         HttpSession old = request.getSession(false);
         if (old != null) {
             old.invalidate();
@@ -221,12 +221,12 @@ final class DeskLogins {
                 || !stored.fingerprint().equals(fingerprint(session, stored.name(), stored.grant()))) {
             return null;
         }
-        Instant end = Instant.ofEpochMilli(session.getCreationTime()).plus(LONGEST);
+        Instant end = Instant.ofEpochMilli(session.getCreationTime()).plus(MAX_SESSION_AGE);
         Login login = null;
         if (Instant.now().isBefore(end)) {
             login = stored.grant() == null
                     ? Login.of(account(stored.name()).orElseThrow())
-                    : signedOn(stored, session, request);
+                    : singleSignOnLogin(stored, session, request);
         }
         if (login == null || login.roles().isEmpty()) {
             session.invalidate();
@@ -242,7 +242,7 @@ final class DeskLogins {
                 .findAny();
     }
 
-    private @Nullable Login signedOn(StoredLogin stored, HttpSession session, HttpServletRequest request) {
+    private @Nullable Login singleSignOnLogin(StoredLogin stored, HttpSession session, HttpServletRequest request) {
         // Counts the request before the roles are refreshed, because that refresh already uses a database connection.
         bulkhead.admit(Bulkhead.Principal.operator(stored.name()), request);
         try {

@@ -56,13 +56,13 @@ class DeskSecurity {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeskSecurity.class);
 
-    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+    private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     // htmx stops polling at this status.
     static final int STOP_POLLING = 286;
 
-    private static final int LARGEST_LOGIN = 8_192;
+    private static final int MAX_LOGIN_BYTES = 8_192;
 
     private final DeskSessions sessions;
     private final DeskLogins logins;
@@ -136,13 +136,13 @@ class DeskSecurity {
                 // DeskLogins starts a new session at each login, and the login's address carries the page to return to.
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
-                .headers(headers -> headers.contentSecurityPolicy(policy -> policy.policyDirectives(POLICY))
+                .headers(headers -> headers.contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY_POLICY))
                         .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN)))
                 .csrf(csrf -> csrf.csrfTokenRepository(tokens))
                 // These three filters run in the order in which they are listed.
-                .addFilterAfter(this::admit, HeaderWriterFilter.class)
+                .addFilterAfter(this::screenRequest, HeaderWriterFilter.class)
                 .addFilterAfter(sessionFilter, CorsFilter.class)
-                .addFilterBefore(this::identify, CsrfFilter.class)
+                .addFilterBefore(this::authenticate, CsrfFilter.class)
                 .authorizeHttpRequests(DeskSecurity::roles)
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(
                                 (request, response, refused) -> askForLogin(request, response))
@@ -163,7 +163,7 @@ class DeskSecurity {
      * The first filter. It refuses requests that are unencrypted or come from another site, before any session is read.
      * It also turns exceptions of later filters and of templates into error pages.
      */
-    private void admit(ServletRequest received, ServletResponse sent, FilterChain chain)
+    private void screenRequest(ServletRequest received, ServletResponse sent, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         HttpServletResponse response = (HttpServletResponse) sent;
@@ -211,7 +211,7 @@ class DeskSecurity {
         return hasTwoSessions && !request.getServletPath().equals("/desk/logout") ? ErrorPages.TWO_SESSIONS : null;
     }
 
-    private void identify(ServletRequest received, ServletResponse response, FilterChain chain)
+    private void authenticate(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         Login operator = logins.operator(request);
@@ -221,7 +221,7 @@ class DeskSecurity {
                     new CurrentUser(operator.name(), operator.roles(), zone(request), Instant.now()));
             SecurityContextHolder.setContext(new SecurityContextImpl(operator.toAuthentication()));
         }
-        if (admitBody(request, (HttpServletResponse) response)) {
+        if (screenBody(request, (HttpServletResponse) response)) {
             chain.doFilter(request, response);
         }
     }
@@ -230,12 +230,12 @@ class DeskSecurity {
      * Refuses a form of somebody who is not logged in, and an upload that is too large or lacks the role. This comes
      * before the CSRF check, which reads the whole body. Returns false if it has refused the request.
      */
-    private boolean admitBody(HttpServletRequest request, HttpServletResponse response)
+    private boolean screenBody(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         long length = request.getContentLengthLong();
         boolean isLogin = request.getServletPath().matches("/desk/log(in|out|in/language)")
                 && length >= 0
-                && length <= LARGEST_LOGIN;
+                && length <= MAX_LOGIN_BYTES;
         if (!request.getMethod().equals("GET")
                 && !isLogin
                 && !((CurrentUser) request.getAttribute(CurrentUser.ATTRIBUTE)).isLoggedIn()) {

@@ -61,7 +61,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     private static final Logger LOG = LoggerFactory.getLogger(DeskSessions.class);
 
-    private static final Duration TOUCH_EVERY = Duration.ofMinutes(1);
+    private static final Duration LAST_ACCESS_WRITE_INTERVAL = Duration.ofMinutes(1);
     private static final SerializingConverter SERIALIZER = new SerializingConverter();
 
     // A session's owner is unknown until it is read, so all session queries share one quota of database connections.
@@ -182,7 +182,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         if (request().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot before
                 && before.content().equals(now.content())
                 && (DeskSecurity.isPolling(request())
-                        || before.lastUse().plus(TOUCH_EVERY).isAfter(now.lastUse()))) {
+                        || before.lastUse().plus(LAST_ACCESS_WRITE_INTERVAL).isAfter(now.lastUse()))) {
             return;
         }
         request().setAttribute(Snapshot.ATTRIBUTE, now);

@@ -34,7 +34,7 @@ import org.springframework.web.servlet.ModelAndView;
 class FindController {
 
     private static final String PATH = "/desk/find";
-    private static final int PAGE = 50;
+    private static final int PAGE_SIZE = 50;
     private static final List<String> FILTERS = List.of(
             "q", "state", "provider", "scope", "batch", "currency", "when", "from", "to", "zone", "after", "sums");
     private static final List<String> COLUMNS = List.of(
@@ -88,14 +88,14 @@ class FindController {
             return new Total(
                     currency,
                     sums.stream().mapToLong(Sum::count).sum(),
-                    add(ours, Set.of(RefundState.SUCCEEDED, RefundState.RETURNED)::contains),
-                    add(ours, RefundState.RETURNED::equals),
-                    add(sums.stream().filter(Sum::declared).toList(), any -> true),
-                    add(ours, state -> !state.isClosed()),
-                    add(ours, Set.of(RefundState.FAILED, RefundState.CANCELLED)::contains));
+                    sumOf(ours, Set.of(RefundState.SUCCEEDED, RefundState.RETURNED)::contains),
+                    sumOf(ours, RefundState.RETURNED::equals),
+                    sumOf(sums.stream().filter(Sum::declared).toList(), any -> true),
+                    sumOf(ours, state -> !state.isClosed()),
+                    sumOf(ours, Set.of(RefundState.FAILED, RefundState.CANCELLED)::contains));
         }
 
-        private static BigInteger add(List<Sum> sums, Predicate<RefundState> which) {
+        private static BigInteger sumOf(List<Sum> sums, Predicate<RefundState> which) {
             return sums.stream()
                     .filter(sum -> which.test(sum.state()))
                     .map(Sum::minor)
@@ -111,7 +111,7 @@ class FindController {
         Query query = days.in(given).with("after", "").with("sums", "");
         RefundFilter filter = filter(query, days);
         PageCursor after = given.after();
-        RefundSearch.Page page = search.page(filter, after, PAGE);
+        RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
         PageCursor next = page.next();
         model.addAttribute("query", query)
                 .addAttribute("days", days)
@@ -132,7 +132,7 @@ class FindController {
                                 .toList())
                 .addAttribute("isFirst", after == null)
                 .addAttribute("older", next == null ? null : query.after(next).at(PATH))
-                .addAttribute("searchedTo", next != null && page.items().size() < PAGE ? next.since() : null);
+                .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.since() : null);
         if (after == null) {
             model.addAttribute("payments", filter.text() == null ? List.of() : search.paymentsLike(filter.text()));
             model.addAttribute("totals", totals(search.sums(filter, given.get("sums") == null)));

@@ -29,7 +29,7 @@ import org.springframework.web.servlet.ModelAndView;
 class InboxController {
 
     private static final int PAGE_SIZE = 50;
-    private static final int MOST_BATCHES = 100;
+    private static final int MAX_BATCHES = 100;
 
     private final WorkList work;
     private final Reviews reviews;
@@ -87,8 +87,8 @@ class InboxController {
                 .addAttribute("lowBalances", lowBalances)
                 .addAttribute(
                         "batches",
-                        batches.open(MOST_BATCHES).stream()
-                                .filter(InboxController::waits)
+                        batches.open(MAX_BATCHES).stream()
+                                .filter(InboxController::needsOperator)
                                 .toList())
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
@@ -140,7 +140,7 @@ class InboxController {
         return user.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact());
     }
 
-    private static boolean waits(Batch batch) {
+    private static boolean needsOperator(Batch batch) {
         return batch.pause() != null || (batch.state() == Batch.State.CHECKED && batch.needsApproval());
     }
 }

@@ -17,7 +17,7 @@ enum Language {
     TRADITIONAL_CHINESE("zh-Hant-TW", Locale.TAIWAN);
 
     private static final String ATTRIBUTE = Language.class.getName();
-    private static final Set<String> WRITE_TRADITIONAL = Set.of("TW", "HK", "MO");
+    private static final Set<String> REGIONS_WITH_TRADITIONAL_SCRIPT = Set.of("TW", "HK", "MO");
 
     private final String tag;
     private final Locale locale;
@@ -59,16 +59,16 @@ enum Language {
                             Objects.requireNonNullElse(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE), "en"))
                     .stream()
                     .filter(range -> range.getWeight() > 0)
-                    .flatMap(range -> readBy(Locale.forLanguageTag(range.getRange())).stream())
+                    .flatMap(range -> matching(Locale.forLanguageTag(range.getRange())).stream())
                     .findFirst();
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
             return Optional.empty();
         }
     }
 
-    private static Optional<Language> readBy(Locale wanted) {
+    private static Optional<Language> matching(Locale wanted) {
         boolean isTraditional = wanted.getScript().isEmpty()
-                ? WRITE_TRADITIONAL.contains(wanted.getCountry())
+                ? REGIONS_WITH_TRADITIONAL_SCRIPT.contains(wanted.getCountry())
                 : wanted.getScript().equals("Hant");
         return wanted.getLanguage().equals("zh") && isTraditional
                 ? Optional.of(TRADITIONAL_CHINESE)

@@ -37,7 +37,7 @@ class LoginController {
     }
 
     @ModelAttribute
-    void waysToLogIn(Model model) {
+    void addLoginMethods(Model model) {
         model.addAttribute("sso", properties.sso().isOn())
                 .addAttribute(
                         "passwords",

@@ -112,7 +112,7 @@ class ManyController {
         }
 
         /** Parses all selected values, so that a malformed one refuses the form before anything is stored. */
-        List<MatchResult> read(Pattern form) {
+        List<MatchResult> parseSelected(Pattern form) {
             if (selected.isEmpty() || selected.size() > BulkForms.MOST_ROWS) {
                 throw DeskProblem.DESK_FORM.because("many.select_some", BulkForms.MOST_ROWS);
             }
@@ -139,8 +139,8 @@ class ManyController {
     ModelAndView decide(
             @RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
         Form form = Form.of(cause, fields);
-        return orAgain(form, user, () -> {
-            List<MatchResult> refunds = form.read(REFUND);
+        return runOrShowFormAgain(form, user, () -> {
+            List<MatchResult> refunds = form.parseSelected(REFUND);
             if (form.resolution().isEmpty()) {
                 throw DeskProblem.DESK_FORM.because("form.choose");
             }
@@ -165,9 +165,9 @@ class ManyController {
     @PostMapping("/desk/many/approve")
     ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
         Form form = Form.of(OpenReview.PROPOSED, fields);
-        return orAgain(form, user, () -> {
+        return runOrShowFormAgain(form, user, () -> {
             Map<Long, String> effects = new HashMap<>();
-            form.read(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
+            form.parseSelected(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
             return results(reviews.proposals(List.copyOf(effects.keySet())).stream()
                     .map(proposal -> result(
                             proposal.scope(),
@@ -187,14 +187,14 @@ class ManyController {
             CurrentUser user,
             RedirectAttributes redirect) {
         Form form = Form.of(cause, fields);
-        return orAgain(form, user, () -> {
+        return runOrShowFormAgain(form, user, () -> {
             String reason = ResolutionBody.text("reason", form.reason());
             int done = switch (cause) {
                 case WaitingRefunds.RETURNED -> work.markHandled(ids(form), user.name(), reason);
                 case BulkForms.ORPHANS -> reviews.dismissOrphans(ids(form), user.name(), reason);
                 default ->
                     events.redrive(
-                            form.read(Pattern.compile(".{1,64}")).stream()
+                            form.parseSelected(Pattern.compile(".{1,64}")).stream()
                                     .map(MatchResult::group)
                                     .toList(),
                             user.name(),
@@ -212,7 +212,7 @@ class ManyController {
     }
 
     private static List<Long> ids(Form form) {
-        return form.read(ID).stream().map(id -> Long.valueOf(id.group())).toList();
+        return form.parseSelected(ID).stream().map(id -> Long.valueOf(id.group())).toList();
     }
 
     private static Result result(String scope, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
@@ -229,8 +229,8 @@ class ManyController {
 
     /** Refreshes the results page, and changes nothing. It is a POST because the keys would not fit into an address. */
     @PostMapping("/desk/many/results")
-    ModelAndView lookAgain(@RequestParam MultiValueMap<String, String> fields) {
-        return states(fields.getOrDefault("refund", List.of()).stream()
+    ModelAndView refreshResults(@RequestParam MultiValueMap<String, String> fields) {
+        return resultsPage(fields.getOrDefault("refund", List.of()).stream()
                 .limit(BulkForms.MOST_ROWS)
                 .map(refund -> (refund + "/").split("/", -1))
                 .filter(parts -> Scope.isValid(parts[0]) && OperationKey.isValid(parts[1]))
@@ -244,23 +244,22 @@ class ManyController {
                 message("many.saved", results.size() - refused, results.size()),
                 results.stream().anyMatch(Result::waits) ? message("many.ask_colleague") : "",
                 refused == 0 ? "" : message("many.others_first"));
-        return states(results).addObject(Notice.ATTRIBUTE, new Notice(refused == 0, text));
+        return resultsPage(results).addObject(Notice.ATTRIBUTE, new Notice(refused == 0, text));
     }
 
-    private ModelAndView states(List<Result> results) {
+    private ModelAndView resultsPage(List<Result> results) {
         List<Line> lines = results.stream()
                 .sorted(Comparator.comparing(Result::good))
                 .map(result -> new Line(result, views.find(result.scope(), result.key())))
                 .toList();
         Map<String, Long> counts = lines.stream()
                 .flatMap(line -> Stream.ofNullable(line.refund()))
-                .map(refund -> Labels.badge(refund))
-                .collect(Collectors.groupingBy(badge -> badge, TreeMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(Labels::badge, TreeMap::new, Collectors.counting()));
         return new ModelAndView("many-results", Map.of("lines", lines, "counts", counts));
     }
 
     /** Runs the action. If the form is refused as a whole, shows it again as it was filled in. */
-    private ModelAndView orAgain(Form form, CurrentUser user, Supplier<ModelAndView> action) {
+    private ModelAndView runOrShowFormAgain(Form form, CurrentUser user, Supplier<ModelAndView> action) {
         try {
             return action.get();
         } catch (ProblemException refused) {

@@ -84,7 +84,7 @@ class NewRefundController {
      * The field {@code step} is {@code change} to go back to the form, {@code send} to request, or empty to preview.
      */
     @PostMapping(PATH)
-    String ask(@RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
+    String submit(@RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
         String step = fields.getOrDefault("step", "");
         if (step.equals("change")) {
@@ -100,8 +100,8 @@ class NewRefundController {
         }
         // A form must never make two refunds. Keys are unique only for one caller, so the intake would accept this key
         // again if the form was changed to another caller's payment.
-        RefundDetails.Refund sent = sent(form);
-        if (sent != null && !(step.equals("send") && sent.scope().equals(line.scope()))) {
+        RefundDetails.Refund existingRefund = existingRefund(form);
+        if (existingRefund != null && !(step.equals("send") && existingRefund.scope().equals(line.scope()))) {
             return show(form, null, model);
         }
         LineResult result = service.request(line, !step.equals("send"), user.name());
@@ -132,23 +132,23 @@ class NewRefundController {
                         "earlier",
                         refunds.paidOrOpen(
                                 stored.payment().scope(), line.paymentId(), line.amountMinor(), EARLIER_REFUNDS));
-        return "ask-preview";
+        return "new-refund-preview";
     }
 
     private String show(Form form, @Nullable Message refusal, Model model) {
-        RefundDetails.Refund sent = sent(form);
+        RefundDetails.Refund existingRefund = existingRefund(form);
         if (refusal != null) {
             model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(refusal));
         }
-        List<StoredPayment> meant = candidates(form);
-        model.addAttribute("known", meant.size() == 1 ? meant.getFirst() : null);
-        model.addAttribute("isUnknown", meant.isEmpty() && !form.payment().isEmpty());
-        model.addAttribute("form", form).addAttribute("sent", sent).addAttribute("scopes", search.scopes());
-        return "ask";
+        List<StoredPayment> matches = candidates(form);
+        model.addAttribute("known", matches.size() == 1 ? matches.getFirst() : null);
+        model.addAttribute("isUnknown", matches.isEmpty() && !form.payment().isEmpty());
+        model.addAttribute("form", form).addAttribute("sent", existingRefund).addAttribute("scopes", search.scopes());
+        return "new-refund";
     }
 
     /** The refund that this form's key has already made, even a refused one; null if there is none. */
-    private RefundDetails.@Nullable Refund sent(Form form) {
+    private RefundDetails.@Nullable Refund existingRefund(Form form) {
         return search
                 .page(
                         new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null, Ids.ANY),
@@ -177,11 +177,11 @@ class NewRefundController {
     }
 
     private StoredPayment payment(Form form) {
-        List<StoredPayment> meant = candidates(form);
-        if (meant.size() != 1) {
-            throw DeskProblem.DESK_FORM.because(meant.isEmpty() ? "ask.no_payment" : "ask.several_payments");
+        List<StoredPayment> matches = candidates(form);
+        if (matches.size() != 1) {
+            throw DeskProblem.DESK_FORM.because(matches.isEmpty() ? "ask.no_payment" : "ask.several_payments");
         }
-        return meant.getFirst();
+        return matches.getFirst();
     }
 
     private static Line line(Form form, Payment payment) {

@@ -27,10 +27,6 @@ record Notice(boolean good, List<Message> parts) implements Serializable {
         redirect.addFlashAttribute(ATTRIBUTE, refusal(text));
     }
 
-    static void refused(RedirectAttributes redirect, Message why) {
-        redirect.addFlashAttribute(ATTRIBUTE, refusal(why));
-    }
-
     /** Runs the command, and shows {@code done}, or else {@code notDone} with the reason. Returns whether it was carried out. */
     static boolean of(Runnable command, String done, String notDone, CurrentUser user, RedirectAttributes redirect) {
         try {
@@ -38,7 +34,8 @@ record Notice(boolean good, List<Message> parts) implements Serializable {
             done(redirect, done);
             return true;
         } catch (ProblemException refused) {
-            refused(redirect, Message.refusal(refused, user).after(notDone));
+            redirect.addFlashAttribute(
+                    ATTRIBUTE, refusal(Message.refusal(refused, user).after(notDone)));
             return false;
         }
     }

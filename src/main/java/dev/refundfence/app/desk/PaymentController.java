@@ -39,7 +39,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class PaymentController {
 
     private static final Logger LOG = LoggerFactory.getLogger(PaymentController.class);
-    private static final int PAGE = 50;
+    private static final int PAGE_SIZE = 50;
 
     private final PaymentQueries payments;
     private final Payments balances;
@@ -106,11 +106,11 @@ class PaymentController {
         }
         PaymentQueries.Details details = details(payment);
         RefundSearch.Page ours =
-                refunds.page(RefundFilter.ofPayment(payment.scope(), payment.paymentId()), after, PAGE);
+                refunds.page(RefundFilter.ofPayment(payment.scope(), payment.paymentId()), after, PAGE_SIZE);
         Query query = new Query(Map.of("scope", payment.scope().value())).with("id", payment.paymentId());
         List<StoredCase> cases = standing.cases().stream()
                 .sorted(Comparator.comparing(StoredCase::accepted))
-                .limit(PAGE)
+                .limit(PAGE_SIZE)
                 .toList();
         Proposed proposed = details.resolutions().stream()
                 .filter(proposal -> proposal.status().equals(Resolutions.WAITING))
@@ -156,7 +156,7 @@ class PaymentController {
         return standing.outflows().reversed().stream()
                 .sorted(Comparator.comparing((Entry outflow) -> !hasCase.test(outflow))
                         .thenComparing(outflow -> outflow.operationKey() != null))
-                .limit(PAGE)
+                .limit(PAGE_SIZE)
                 .toList();
     }
 

@@ -77,8 +77,8 @@ class PaymentLookUpController {
         };
         return switch (answer) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
-                open(stored.payment(), "look_up.registered", user, redirect);
-            case RegisterAnswer.Same(StoredPayment stored) -> open(stored.payment(), "look_up.known", user, redirect);
+                redirectToPayment(stored.payment(), "look_up.registered", user, redirect);
+            case RegisterAnswer.Same(StoredPayment stored) -> redirectToPayment(stored.payment(), "look_up.known", user, redirect);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
                 refuse(form, new Message(advice(code), Message.sentence(message)), model);
         };
@@ -88,7 +88,7 @@ class PaymentLookUpController {
         return Messages.firstOf("look_up." + code.word(), "problem." + code.word(), "problem.other");
     }
 
-    private static String open(Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
+    private static String redirectToPayment(Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
         String scope = payment.scope().value();
         Notice.done(
                 redirect, message(message, scope, Labels.provider(payment.at().provider())));
@@ -112,6 +112,6 @@ class PaymentLookUpController {
                                 .filter(VisibleCallers::include)
                                 .sorted()
                                 .toList());
-        return "look-up";
+        return "payment-look-up";
     }
 }

@@ -35,7 +35,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class ProvidersPageController {
 
     /** An open dispute without news for this long is flagged. Card schemes usually decide within about two months. */
-    private static final Duration LONG_SILENCE = Duration.ofDays(60);
+    private static final Duration SILENT_DISPUTE_AGE = Duration.ofDays(60);
 
     private final Providers providers;
     private final ProviderControls controls;
@@ -102,7 +102,7 @@ class ProvidersPageController {
                         .collect(Collectors.groupingBy(
                                 Calls::provider, Collectors.collectingAndThen(Collectors.toList(), Plot::new))));
         model.addAttribute("sample", BacklogCounts.SAMPLED_CALLS);
-        model.addAttribute("silentDays", LONG_SILENCE.toDays());
+        model.addAttribute("silentDays", SILENT_DISPUTE_AGE.toDays());
         model.addAttribute("most", BacklogCounts.MOST_JOBS);
         model.addAttribute("question", service.restoreQuestion());
         model.addAttribute("gaps", gaps.open());
@@ -129,7 +129,7 @@ class ProvidersPageController {
                         .mapToLong(Backlog.Jobs::count)
                         .sum(),
                 missing.stream().filter(low -> low.provider().equals(name)).toList(),
-                payments.silentDisputes(name, LONG_SILENCE),
+                payments.silentDisputes(name, SILENT_DISPUTE_AGE),
                 gateway == null
                         ? null
                         : payments.againstOnlyRefunder(
@@ -163,7 +163,7 @@ class ProvidersPageController {
 
     /** Confirms that the database was not restored from a backup after {@code since}, the time that the page showed. */
     @PostMapping("/desk/providers/not-restored")
-    String notRestored(
+    String confirmNotRestored(
             @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return change(
                 message("restore.answered"),
@@ -173,7 +173,7 @@ class ProvidersPageController {
     }
 
     @PostMapping("/desk/providers/topped-up")
-    String toppedUp(
+    String reportTopUp(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return change(
                 message("low_balance.sending", Labels.provider(provider)),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A list's filters as query parameters, so that its address can be shared. Empty ones are left out. */
 record Query(Map<String, String> values) {
 
-    private static final int LONGEST_VALUE = 255;
+    private static final int MAX_VALUE_LENGTH = 255;
 
     /** Refuses a parameter that is not {@code known}, because an ignored filter would show more than was asked for. */
     static Query of(Map<String, String> given, List<String> known) {
@@ -22,11 +22,11 @@ record Query(Map<String, String> values) {
                 throw DeskProblem.DESK_ADDRESS.because("filter.unknown", String.join(", ", known));
             }
             // Text that is copied from an e-mail often has invisible characters around it.
-            String text = value.length() > LONGEST_VALUE
+            String text = value.length() > MAX_VALUE_LENGTH
                     ? value
                     : value.replaceAll("^[\\h\\v\\p{Cf}]+|[\\h\\v\\p{Cf}]+$", "");
-            if (text.length() > LONGEST_VALUE) {
-                throw DeskProblem.DESK_ADDRESS.because("filter.too_long", name, LONGEST_VALUE);
+            if (text.length() > MAX_VALUE_LENGTH) {
+                throw DeskProblem.DESK_ADDRESS.because("filter.too_long", name, MAX_VALUE_LENGTH);
             }
             if (!text.isEmpty()) {
                 values.put(name, text);

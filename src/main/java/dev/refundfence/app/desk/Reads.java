@@ -65,12 +65,7 @@ record Reads(
                                 .filter(seen -> seen.outcome().equals("ambiguous"))
                                 .flatMap(seen -> Stream.ofNullable(seen.providerRefundId())))
                 .findFirst()
-                .orElseGet(() -> localId(details.refund()));
-    }
-
-    /** What stands for the provider's id of a refund that has none. */
-    static String localId(RefundDetails.Refund refund) {
-        return ShownRefund.localId(new ProviderKey(refund.providerKey()));
+                .orElseGet(() -> ShownRefund.localId(new ProviderKey(details.refund().providerKey())));
     }
 
     /** How much the total has risen since before the send; zero if it has not been read again. */

@@ -85,7 +85,7 @@ class ReconciliationController {
     String files(CurrentUser user, Model model) {
         model.addAttribute("yesterday", FindController.shortcuts(user).get("yesterday"));
         model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newest());
-        return "close";
+        return "reconciliation";
     }
 
     @PostMapping(UPLOAD)
@@ -181,10 +181,7 @@ class ReconciliationController {
         } else {
             Notice.refused(redirect, message("statement.changed", changed, ticked.length));
         }
-        // The extra parameter makes the address new. Otherwise the browser could show a statement whose loading began
-        // before these explanations were saved.
-        return new ModelAndView(
-                "redirect:" + view.link() + "&after=" + user.now().toEpochMilli());
+        return new ModelAndView("redirect:" + view.link());
     }
 
     private static List<Section> sections(Statement statement, View view) {

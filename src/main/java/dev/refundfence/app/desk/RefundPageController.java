@@ -46,6 +46,7 @@ class RefundPageController {
                 .addAttribute("summary", RefundSummary.of(view, user))
                 .addAttribute("changes", seen == null ? List.of() : view.after(seen))
                 .addAttribute("dashboard", views.dashboard(view))
+                // A refund that was never claimed may have no workflow yet.
                 .addAttribute("workflow", view.refund().attempt() > 0 ? workflow(RefundViews.key(scope, key)) : null)
                 .addAttribute("poll", poll(view));
         Resolved proposal = view.proposal();

@@ -101,7 +101,7 @@ enum RefundStatus implements Worded {
         if (view.hasOwn(Outflow.Kind.TRANSFER)) {
             return TRANSFER_UNCONFIRMED;
         }
-        return recorded == CANCELLED ? CANCELLED : unlessOtherMoney(view, recorded);
+        return recorded == CANCELLED ? CANCELLED : unlessPaidOtherwise(view, recorded);
     }
 
     private static RefundStatus ofOpen(RefundView view) {
@@ -113,7 +113,7 @@ enum RefundStatus implements Worded {
         }
         // For lack of funds the provider has refused the refund for now, or has queued it. Either way it is unpaid.
         if (view.waitsForTopUp() && !view.mayHaveLostSend()) {
-            return unlessOtherMoney(view, AWAITING_FUNDS);
+            return unlessPaidOtherwise(view, AWAITING_FUNDS);
         }
         if (view.isPending() && view.isInReview()) {
             return IN_REVIEW_PENDING;
@@ -127,7 +127,7 @@ enum RefundStatus implements Worded {
         if (view.details().cancelRequested() || view.batchState() == Batch.State.CANCELLED) {
             return CANCELLING;
         }
-        return unlessOtherMoney(view, view.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(view));
+        return unlessPaidOtherwise(view, view.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(view));
     }
 
     private static RefundStatus ofUnsent(RefundView view) {
@@ -156,7 +156,7 @@ enum RefundStatus implements Worded {
         };
     }
 
-    private static RefundStatus unlessOtherMoney(RefundView view, RefundStatus unpaid) {
+    private static RefundStatus unlessPaidOtherwise(RefundView view, RefundStatus unpaid) {
         if (view.standing().disputed()) {
             return DISPUTED;
         }

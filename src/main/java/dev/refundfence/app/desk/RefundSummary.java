@@ -46,14 +46,14 @@ record RefundSummary(RefundStatus status, String where, String when, String next
         String reference = view.refund().bankReference();
         return switch (status) {
             case SCHEDULED ->
-                future(
+                messageIfInFuture(
                         "summary.send_expected",
                         view.place() == null ? due : view.place().expectedSendAt(),
                         user);
-            case DELAYED -> future("summary.next_try", due, user);
-            case PENDING, OUTCOME_UNKNOWN -> future("summary.next_check", due, user);
+            case DELAYED -> messageIfInFuture("summary.next_try", due, user);
+            case PENDING, OUTCOME_UNKNOWN -> messageIfInFuture("summary.next_check", due, user);
             case AWAITING_BANK_DETAILS ->
-                future(
+                messageIfInFuture(
                         "summary.deadline",
                         Objects.requireNonNull(view.bankDetailsWait()).until(),
                         user);
@@ -70,7 +70,7 @@ record RefundSummary(RefundStatus status, String where, String when, String next
         };
     }
 
-    private static String future(String key, @Nullable Instant time, CurrentUser user) {
+    private static String messageIfInFuture(String key, @Nullable Instant time, CurrentUser user) {
         return time == null || !time.isAfter(user.now()) ? "" : message(key, user.time(time));
     }
 }

@@ -57,7 +57,7 @@ record RefundView(
         List<Event> events) {
 
     // Keeps the page small. The payment's page has more.
-    private static final int MOST_LISTED = 20;
+    private static final int MAX_LISTED = 20;
 
     /**
      * What the desk shows beside a refund's {@link RefundDetails}.
@@ -163,7 +163,7 @@ record RefundView(
     public List<Entry> suspects() {
         return standing.suspects().stream()
                 .sorted(Comparator.comparingLong(Entry::countedMinor).reversed())
-                .limit(MOST_LISTED)
+                .limit(MAX_LISTED)
                 .toList();
     }
 
@@ -174,7 +174,7 @@ record RefundView(
     }
 
     public List<String> laterRefunds() {
-        return standing.laterRefunds().stream().limit(MOST_LISTED).toList();
+        return standing.laterRefunds().stream().limit(MAX_LISTED).toList();
     }
 
     /** Whether the refund's {@link #cause} is an open case, which is decided on the payment's page. */

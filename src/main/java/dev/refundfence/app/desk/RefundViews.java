@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class RefundViews {
 
-    private static final int MOST_OTHERS = 20;
+    private static final int MAX_OTHER_REFUNDS = 20;
 
     private final RefundQueries refunds;
     private final Payments payments;
@@ -77,7 +77,7 @@ final class RefundViews {
         Background background = background(key);
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.others(
-                details, refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MOST_OTHERS), user);
+                details, refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS), user);
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new RefundView(
                 details,
@@ -109,7 +109,7 @@ final class RefundViews {
                         .map(stored -> stored.payment().at().providerPaymentId())
                         .orElse(null),
                 // Other callers may have a refund with the same operation key.
-                log.page(handling, null, MOST_OTHERS).stream()
+                log.page(handling, null, MAX_OTHER_REFUNDS).stream()
                         .filter(entry -> key.scope().value().equals(entry.scope()))
                         .findFirst()
                         .orElse(null));

@@ -29,10 +29,10 @@ import org.springframework.util.StringUtils;
 final class Timeline {
 
     // These limits keep the page small. The operator API returns the full history.
-    private static final int MOST_EVENTS = 60;
-    private static final int MOST_DECISIONS = 20;
-    private static final int MOST_PAYLOADS = 8;
-    private static final int LONGEST_PAYLOAD = 1_000;
+    private static final int MAX_EVENTS = 60;
+    private static final int MAX_DECISIONS = 20;
+    private static final int MAX_PAYLOADS = 8;
+    private static final int MAX_PAYLOAD_LENGTH = 1_000;
 
     /**
      * One entry of the timeline.
@@ -62,11 +62,11 @@ final class Timeline {
     /** A refund's timeline, oldest first and never empty. */
     static List<Event> of(
             RefundDetails details, Standing standing, Background background, List<Event> others, CurrentUser user) {
-        Timeline line = new Timeline(details, user);
+        Timeline timeline = new Timeline(details, user);
         Refund refund = details.refund();
         boolean isDeclared =
                 details.transitions().stream().anyMatch(change -> change.cause().equals(Cause.DECLARED.word()));
-        line.add(
+        timeline.add(
                 refund.createdAt(),
                 "",
                 message(
@@ -74,29 +74,29 @@ final class Timeline {
                         Objects.requireNonNullElse(details.requestedBy(), refund.scope()),
                         user.money(refund.amountMinor(), refund.currency())),
                 background.reason());
-        details.claims().forEach(line::call);
+        details.claims().forEach(timeline::addCall);
         List<Observation> evidence = details.evidence();
         for (int i = 0; i < evidence.size(); i++) {
-            line.answer(evidence.get(i), i >= evidence.size() - MOST_PAYLOADS);
+            timeline.addObservation(evidence.get(i), i >= evidence.size() - MAX_PAYLOADS);
         }
-        others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(line.events::add);
-        standing.suspects().forEach(entry -> line.suspect(entry.outflow()));
-        line.events.addAll(decisions(details.resolutions()));
+        others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(timeline.events::add);
+        standing.suspects().forEach(entry -> timeline.addSuspect(entry.outflow()));
+        timeline.events.addAll(decisions(details.resolutions()));
 
-        details.transitions().forEach(line::change);
+        details.transitions().forEach(timeline::addTransition);
         for (Standing.StoredCase stored : standing.cases()) {
-            line.add(stored.since(), "warn", message("cause." + stored.reason().word()), null);
+            timeline.add(stored.since(), "warn", message("cause." + stored.reason().word()), null);
         }
         var handled = background.handled();
         if (handled != null) {
-            line.add(handled.at(), "", message("timeline.handled", handled.operator()), handled.reason());
+            timeline.add(handled.at(), "", message("timeline.handled", handled.operator()), handled.reason());
         }
-        return line.shortened();
+        return timeline.shortened();
     }
 
     /** One event for each refund in {@code ofPayment}, except the one that {@code details} describes. */
     static List<Event> others(RefundDetails details, List<Refund> ofPayment, CurrentUser user) {
-        Timeline line = new Timeline(details, user);
+        Timeline timeline = new Timeline(details, user);
         for (Refund other : ofPayment) {
             if (!other.operationKey().equals(details.refund().operationKey())) {
                 String state = switch (other.state()) {
@@ -104,7 +104,7 @@ final class Timeline {
                     case "failed", "returned", "cancelled" -> message("timeline.other_in_doubt");
                     default -> message("timeline.other_open");
                 };
-                line.add(
+                timeline.add(
                         other.createdAt(),
                         "warn",
                         message("timeline.other_refund"),
@@ -112,10 +112,10 @@ final class Timeline {
                                 + state);
             }
         }
-        return line.shortened();
+        return timeline.shortened();
     }
 
-    private void call(Claim claim) {
+    private void addCall(Claim claim) {
         Instant called = claim.calledAt();
         if (called == null) {
             return;
@@ -141,7 +141,7 @@ final class Timeline {
         }
     }
 
-    private void answer(Observation seen, boolean withPayload) {
+    private void addObservation(Observation seen, boolean withPayload) {
         Long total = totalRead(seen);
         String outcome = total != null && Messages.exists("total." + seen.outcome())
                 ? message(
@@ -165,7 +165,7 @@ final class Timeline {
 
         // A look-up that read the payment's total has its amount in the title, and its refund id may be a placeholder.
         String detail = total == null ? join(" · ", amount, seen.providerRefundId()) : "";
-        String payload = withPayload ? StringUtils.truncate(seen.payload(), LONGEST_PAYLOAD) : null;
+        String payload = withPayload ? StringUtils.truncate(seen.payload(), MAX_PAYLOAD_LENGTH) : null;
         String explanation = Objects.requireNonNullElse(seen.reason(), "");
         events.add(new Event(seen.receivedAt(), tone, title, detail, explanation, join("\n", seen.detail(), payload)));
     }
@@ -183,7 +183,7 @@ final class Timeline {
                 .orElse(null);
     }
 
-    private void suspect(Outflow outflow) {
+    private void addSuspect(Outflow outflow) {
         Instant since = outflow.countedAt();
         // Declared earlier refunds are left out: their time is that of the declaration, not of the payment.
         if (!outflow.isHistory()
@@ -197,7 +197,7 @@ final class Timeline {
     static List<Event> decisions(List<Resolved> resolutions) {
         List<Event> events = new ArrayList<>();
         for (Resolved decided :
-                resolutions.subList(Math.max(0, resolutions.size() - MOST_DECISIONS), resolutions.size())) {
+                resolutions.subList(Math.max(0, resolutions.size() - MAX_DECISIONS), resolutions.size())) {
             // For the approval of a new refund, only the approval is added. The timeline already shows the proposal as
             // the request, and a rejection as the cancel.
             if (decided.resolution().equals(Resolution.SEND_WORD)) {
@@ -231,7 +231,7 @@ final class Timeline {
         return events;
     }
 
-    private void change(Transition change) {
+    private void addTransition(Transition change) {
         String reason = Objects.requireNonNullElse(change.reason(), "");
         String title = "change." + change.cause();
         switch (change.cause()) {
@@ -260,8 +260,8 @@ final class Timeline {
 
     private List<Event> shortened() {
         events.sort(Comparator.comparing(Event::at));
-        if (events.size() > MOST_EVENTS) {
-            List<Event> middle = events.subList(MOST_EVENTS / 4, events.size() - MOST_EVENTS * 3 / 4);
+        if (events.size() > MAX_EVENTS) {
+            List<Event> middle = events.subList(MAX_EVENTS / 4, events.size() - MAX_EVENTS * 3 / 4);
             Event gap = new Event(middle.getFirst().at(), "", message("timeline.gap", middle.size()), "");
             middle.clear();
             middle.add(gap);

@@ -23,21 +23,20 @@ import org.springframework.web.servlet.DispatcherServlet;
 @Configuration(proxyBeanMethods = false)
 class Uploads {
 
-    /** The largest file, in bytes. */
-    private static final long LARGEST = 200_000_000;
+    private static final long MAX_FILE_BYTES = 200_000_000;
 
     private static final Set<String> PATHS = Set.of(BatchFileController.UPLOAD, ReconciliationController.UPLOAD);
 
     // The bytes allowed for the multipart headers and the form's other fields.
-    private static final int AROUND_THE_FILE = 2_000;
-    private static final int IN_MEMORY = 65_536;
+    private static final int MULTIPART_OVERHEAD_BYTES = 2_000;
+    private static final int MAX_BYTES_IN_MEMORY = 65_536;
 
     @Bean
     ServletRegistrationBean<DispatcherServlet> uploadServlet(WebApplicationContext context) {
         var servlet = new ServletRegistrationBean<>(new DispatcherServlet(context), PATHS.toArray(String[]::new));
-        long largest = LARGEST + AROUND_THE_FILE;
+        long largest = MAX_FILE_BYTES + MULTIPART_OVERHEAD_BYTES;
         servlet.setName("uploads");
-        servlet.setMultipartConfig(new MultipartConfigElement("", largest, largest, IN_MEMORY));
+        servlet.setMultipartConfig(new MultipartConfigElement("", largest, largest, MAX_BYTES_IN_MEMORY));
         return servlet;
     }
 
@@ -60,9 +59,9 @@ class Uploads {
      */
     static ErrorPages.@Nullable Failure tooLarge(HttpServletRequest request) {
         long length = request.getContentLengthLong();
-        return length >= 0 && length <= LARGEST + AROUND_THE_FILE
+        return length >= 0 && length <= MAX_FILE_BYTES + MULTIPART_OVERHEAD_BYTES
                 ? null
                 : new ErrorPages.Failure(
-                        413, "too_large", Message.of(message("remedy.too_large", LARGEST / 1_000_000 + " MB")));
+                        413, "too_large", Message.of(message("remedy.too_large", MAX_FILE_BYTES / 1_000_000 + " MB")));
     }
 }
