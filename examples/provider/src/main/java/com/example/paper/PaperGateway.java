@@ -39,24 +39,24 @@ final class PaperGateway implements ProviderGateway {
     }
 
     @Override
-    public String render(CallOrder call) {
+    public String render(CallOrder send) {
         return "{\"reference\":%s,\"payment\":%s,\"cents\":%s,\"currency\":%s}"
                 .formatted(
-                        Json.quoted(call.providerKey().value()),
-                        Json.quoted(call.providerPaymentId()),
-                        call.amount().minor(),
-                        Json.quoted(call.amount().currency()));
+                        Json.quoted(send.providerKey().value()),
+                        Json.quoted(send.providerPaymentId()),
+                        send.amount().minor(),
+                        Json.quoted(send.amount().currency()));
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        return read(call, exchange("POST", "/refunds", call.sentRequest()), "422 refused", new Declined("refused"));
+    public ProviderResult send(CallOrder send) {
+        return read(send, exchange("POST", "/refunds", send.sentRequest()), "422 refused", new Declined("refused"));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder call, Way way) {
-        HttpResult reply = exchange("GET", "/refunds/" + call.providerKey().value(), "");
-        return read(call, reply, "404 no such refund", new NotFound("by our reference"));
+    public ProviderResult lookUp(CallOrder send, Way way) {
+        HttpResult reply = exchange("GET", "/refunds/" + send.providerKey().value(), "");
+        return read(send, reply, "404 no such refund", new NotFound("by our reference"));
     }
 
     private HttpResult exchange(String method, String path, String body) {
@@ -68,12 +68,12 @@ final class PaperGateway implements ProviderGateway {
      * Interprets a reply. It is either a refund, or the one {@code error} that Paper documents for this request, which
      * has the outcome {@code meaning}. Anything else is unknown.
      */
-    private static ProviderResult read(CallOrder call, HttpResult http, String error, ProviderOutcome meaning) {
+    private static ProviderResult read(CallOrder send, HttpResult http, String error, ProviderOutcome meaning) {
         return ProviderResult.of(http, reply -> {
             Json body = Json.of(reply.body());
             ShownRefund refund = reply.status() == 200 ? PaperJson.refund(body) : null;
             if (refund != null) {
-                return refund.result(call, PaperJson.evidence(body));
+                return refund.result(send, PaperJson.evidence(body));
             }
             String status = "http_" + reply.status();
             boolean isThatError = error.equals(reply.status() + " " + body.string("error"));

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refund that a send or a look-up is about. The values come from its database row. Immutable.
+ * The refund that we send to a provider, or look up there. The values come from its database row. Immutable.
  *
  * @param key the refund, for logs and for the provider's metadata
  * @param provider the provider's name
@@ -32,7 +32,7 @@ public record CallOrder(
         @Nullable Instant acceptedAt,
         ShopFields shopFields) {
 
-    /** A call with empty caller fields. */
+    /** A send with empty caller fields. */
     public CallOrder(
             RefundKey key,
             String provider,

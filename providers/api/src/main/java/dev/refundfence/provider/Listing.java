@@ -85,15 +85,15 @@ public final class Listing {
      * @param onError interprets any other HTTP result
      */
     public static ProviderResult read(
-            CallOrder call,
+            CallOrder send,
             int maxRequests,
             Function<Optional<String>, HttpResult> fetch,
             Function<String, Page> parse,
             Function<HttpResult, ProviderResult> onError) {
         List<ListedRefund> seen = new ArrayList<>();
-        ProviderResult result = read(call, maxRequests, fetch, parse, onError, seen);
+        ProviderResult result = read(send, maxRequests, fetch, parse, onError, seen);
         List<ProviderEvent> others = seen.stream()
-                .filter(refund -> !call.providerKey().value().equals(refund.reference()))
+                .filter(refund -> !send.providerKey().value().equals(refund.reference()))
                 .map(ListedRefund::report)
                 .filter(Objects::nonNull)
                 .toList();
@@ -101,7 +101,7 @@ public final class Listing {
     }
 
     private static ProviderResult read(
-            CallOrder call,
+            CallOrder send,
             int maxRequests,
             Function<Optional<String>, HttpResult> fetch,
             Function<String, Page> parse,
@@ -121,12 +121,12 @@ public final class Listing {
                 return new ProviderResult(UNREADABLE, reply);
             }
             seen.addAll(refunds);
-            Optional<ProviderOutcome> ours = ours(call, seen);
+            Optional<ProviderOutcome> ours = ours(send, seen);
             if (ours.isPresent()) {
-                return new ProviderResult(ours.get(), evidence(call, refunds).orElse(reply));
+                return new ProviderResult(ours.get(), evidence(send, refunds).orElse(reply));
             }
             if (page.last()) {
-                return new ProviderResult(whole(call, seen), reply);
+                return new ProviderResult(whole(send, seen), reply);
             }
             cursor = page.cursor();
             if (cursor.isEmpty()) {
@@ -161,9 +161,9 @@ public final class Listing {
     }
 
     /** The outcome if this part of the list contains our refund; else empty. */
-    static Optional<ProviderOutcome> ours(CallOrder call, List<ListedRefund> refunds) {
+    static Optional<ProviderOutcome> ours(CallOrder send, List<ListedRefund> refunds) {
         List<ListedRefund> ours =
-                refunds.stream().filter(refund -> isOurs(call, refund)).toList();
+                refunds.stream().filter(refund -> isOurs(send, refund)).toList();
         return switch (ours.size()) {
             case 0 -> Optional.empty();
             case 1 -> Optional.of(ours.getFirst().outcome());
@@ -172,33 +172,33 @@ public final class Listing {
     }
 
     /** The outcome of a complete list: that of our refund, or ambiguous if one could be ours, or else not found. */
-    static ProviderOutcome whole(CallOrder call, List<ListedRefund> refunds) {
-        return ours(call, refunds).orElseGet(() -> {
+    static ProviderOutcome whole(CallOrder send, List<ListedRefund> refunds) {
+        return ours(send, refunds).orElseGet(() -> {
             List<ListedRefund> candidates =
-                    refunds.stream().filter(couldBeOurs(call)).toList();
+                    refunds.stream().filter(couldBeOurs(send)).toList();
             return candidates.isEmpty() ? new NotFound("in the payment's list") : ambiguous(candidates);
         });
     }
 
-    private static Optional<Reply> evidence(CallOrder call, List<ListedRefund> refunds) {
+    private static Optional<Reply> evidence(CallOrder send, List<ListedRefund> refunds) {
         return refunds.stream()
-                .filter(refund -> isOurs(call, refund))
+                .filter(refund -> isOurs(send, refund))
                 .map(ListedRefund::evidence)
                 .filter(Objects::nonNull)
                 .findFirst();
     }
 
-    private static boolean isOurs(CallOrder call, ListedRefund refund) {
-        return refund.id().equals(call.providerRefundId())
-                || call.providerKey().value().equals(refund.reference());
+    private static boolean isOurs(CallOrder send, ListedRefund refund) {
+        return refund.id().equals(send.providerRefundId())
+                || send.providerKey().value().equals(refund.reference());
     }
 
     // A refund of our amount without a reference may be ours. A failed one moved no money, so it does not matter.
-    private static Predicate<ListedRefund> couldBeOurs(CallOrder call) {
+    private static Predicate<ListedRefund> couldBeOurs(CallOrder send) {
         return refund -> refund.reference() == null
-                && refund.amount().equals(call.amount())
+                && refund.amount().equals(send.amount())
                 && !(refund.outcome() instanceof Failed)
-                && !isOlder(refund.madeAt(), call.acceptedAt());
+                && !isOlder(refund.madeAt(), send.acceptedAt());
     }
 
     private static boolean isOlder(@Nullable Instant madeAt, @Nullable Instant acceptedAt) {

@@ -37,7 +37,7 @@ public record ProviderEvent(
         return new ProviderEvent(
                 id,
                 new About(null, providerRefundId),
-                call -> CHANGED,
+                send -> CHANGED,
                 new Reply(CHANGED.why(), null, "{}"),
                 new ReportedRefund(providerRefundId, List.of(), null, ReportedRefund.Status.UNKNOWN));
     }
@@ -48,7 +48,7 @@ public record ProviderEvent(
      * @param payload the whole event, because the provider will not repeat it and we cannot tell which parts matter
      */
     public static ProviderEvent unreadable(String id, String payload) {
-        return new ProviderEvent(id, About.NONE, call -> UNREADABLE, new Reply(UNREADABLE.why(), null, payload));
+        return new ProviderEvent(id, About.NONE, send -> UNREADABLE, new Reply(UNREADABLE.why(), null, payload));
     }
 
     /** Whether it was made by {@link #unreadable}. */

@@ -81,11 +81,11 @@ public interface ProviderGateway {
      * Writes the refund's request, without secrets. The application stores the text before the first send. The same
      * refund and settings must give the same text.
      */
-    String render(CallOrder call);
+    String render(CallOrder send);
 
     /** The overload that the application calls. Override it if the request depends on the read of the payment. */
-    default String render(CallOrder call, PaymentRead read) {
-        return render(call);
+    default String render(CallOrder send, PaymentRead read) {
+        return render(send);
     }
 
     /**
@@ -93,28 +93,28 @@ public interface ProviderGateway {
      * the database could have changed the text. Override this if {@link #render} may change between releases, or
      * depends on settings or on the read of the payment.
      */
-    default boolean isRequestFor(CallOrder call, String stored) {
-        return render(call).equals(stored);
+    default boolean isRequestFor(CallOrder send, String stored) {
+        return render(send).equals(stored);
     }
 
     /** Sends the stored {@link CallOrder#sentRequest}, which must not be null, under the refund's provider key. */
-    ProviderResult send(CallOrder call);
+    ProviderResult send(CallOrder send);
 
     /**
      * The overload that the application calls. Override it if a request carries a timestamp, or if the provider does
      * not take an idempotency key again after a refusal.
      */
-    default ProviderResult send(CallOrder call, Sending sending) {
-        return send(call);
+    default ProviderResult send(CallOrder send, Sending sending) {
+        return send(send);
     }
 
     /**
      * Looks the refund up, using only {@code way}. If that way does not exist for this payment, the outcome is {@code NotSent} with
      * {@link StopReason#NO_LOOK_UP}.
      *
-     * @param way one of the contract's; {@code PROVIDER_ID} only where {@code call.providerRefundId()} is not null, and never {@code DIFFERENCE}
+     * @param way one of the contract's; {@code PROVIDER_ID} only where {@code send.providerRefundId()} is not null, and never {@code DIFFERENCE}
      */
-    default ProviderResult lookUp(CallOrder call, Way way) {
+    default ProviderResult lookUp(CallOrder send, Way way) {
         return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
     }
 

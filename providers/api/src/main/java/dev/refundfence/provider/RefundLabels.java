@@ -24,13 +24,13 @@ public record RefundLabels(String orderNumber, String reason) {
     }
 
     /** The labels for the refund's first send. The settings must be valid. */
-    public static RefundLabels of(CallOrder call, ProviderSettings settings) {
-        ShopFields fields = call.shopFields();
+    public static RefundLabels of(CallOrder send, ProviderSettings settings) {
+        ShopFields fields = send.shopFields();
         String source = settings.get(ORDER_NUMBER_FROM);
         String orderNumber = switch (source) {
             case "" -> "";
             case "payment-id" -> fields.paymentId();
-            case "operation-key" -> call.key().operationKey().value();
+            case "operation-key" -> send.key().operationKey().value();
             default -> fields.metadata().getOrDefault(source.substring(METADATA.length()), "");
         };
         return new RefundLabels(orderNumber, settings.get(SEND_REASON).equals("true") ? fields.reason() : "");
@@ -40,13 +40,13 @@ public record RefundLabels(String orderNumber, String reason) {
      * The labels under every possible setting. A resend must repeat the first request even if the settings have changed since, so
      * {@link ProviderGateway#isRequestFor} accepts a request with any of these.
      */
-    public static Stream<RefundLabels> underAnySettings(CallOrder call) {
-        ShopFields fields = call.shopFields();
+    public static Stream<RefundLabels> underAnySettings(CallOrder send) {
+        ShopFields fields = send.shopFields();
         return Stream.concat(
                         Stream.of(
                                 "",
                                 fields.paymentId(),
-                                call.key().operationKey().value()),
+                                send.key().operationKey().value()),
                         fields.metadata().values().stream())
                 .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
     }

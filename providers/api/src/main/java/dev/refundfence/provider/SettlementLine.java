@@ -118,13 +118,13 @@ public record SettlementLine(
                         : ReportedRefund.Status.FAILED);
     }
 
-    private ProviderOutcome meaning(CallOrder call) {
+    private ProviderOutcome meaning(CallOrder send) {
         if (status != Status.SUCCEEDED) {
             // The amount of a failed or returned refund is not compared. The line is only a hint, and a look-up
             // decides.
             return new Failed(providerRefundId, status.word());
         }
-        return differsFrom(call.amount())
+        return differsFrom(send.amount())
                 ? new Mismatch("amount_minor " + amount.minor() + " " + amount.currency())
                 : new Succeeded(providerRefundId);
     }

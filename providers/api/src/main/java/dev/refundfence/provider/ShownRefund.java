@@ -56,18 +56,18 @@ public record ShownRefund(
     }
 
     /** The outcome for our refund: a mismatch if payment, amount or key differ, and otherwise that of the status. */
-    public ProviderOutcome comparedWith(CallOrder call) {
+    public ProviderOutcome comparedWith(CallOrder send) {
         StringJoiner differences = new StringJoiner(", ");
-        if (!providerPaymentId.equals(call.providerPaymentId())) {
+        if (!providerPaymentId.equals(send.providerPaymentId())) {
             differences.add("payment " + Bounded.code(providerPaymentId));
         }
-        if (!call.amount().equals(amount)) {
+        if (!send.amount().equals(amount)) {
             differences.add("amount " + (amount == null ? "invalid" : amount));
         }
-        if (providerKey != null && !providerKey.equals(call.providerKey().value())) {
+        if (providerKey != null && !providerKey.equals(send.providerKey().value())) {
             differences.add("key " + Bounded.code(providerKey));
         }
-        String name = id == null ? localId(call.providerKey()) : id;
+        String name = id == null ? localId(send.providerKey()) : id;
         String code = Bounded.code(reason);
         if (differences.length() > 0) {
             return new Mismatch(differences + " (" + Bounded.code(name) + ", " + status.word() + ")");
@@ -84,8 +84,8 @@ public record ShownRefund(
      * This refund as the result of a send or a look-up. {@code payload} is stored as evidence, so it must contain no
      * secrets and no personal data.
      */
-    public ProviderGateway.ProviderResult result(CallOrder call, String payload) {
-        return new ProviderGateway.ProviderResult(comparedWith(call), reply(payload));
+    public ProviderGateway.ProviderResult result(CallOrder send, String payload) {
+        return new ProviderGateway.ProviderResult(comparedWith(send), reply(payload));
     }
 
     /** This refund as the event of the webhook with that id. {@code payload} is stored as evidence. */
@@ -104,14 +104,14 @@ public record ShownRefund(
     }
 
     /** This refund as an entry of its payment's list. It must have an id and an amount. Its time may be null. */
-    public Listing.ListedRefund listed(CallOrder call, String payload, @Nullable Instant createdAt) {
+    public Listing.ListedRefund listed(CallOrder send, String payload, @Nullable Instant createdAt) {
         String name = Objects.requireNonNull(id);
         return new Listing.ListedRefund(
                 name,
                 providerKey,
                 Objects.requireNonNull(amount),
                 createdAt,
-                comparedWith(call),
+                comparedWith(send),
                 reply(payload),
                 event(name, payload, createdAt));
     }

@@ -181,7 +181,7 @@ record AdyenEvent(Json item) {
                 ? new Authentic(new ProviderEvent(
                         id(),
                         new ProviderEvent.About(key(), item.string("pspReference")),
-                        call -> new Unknown("unreadable_event"),
+                        send -> new Unknown("unreadable_event"),
                         new Reply("unreadable_event", null, evidence()),
                         new ReportedRefund(
                                 item.string("pspReference"),
@@ -205,11 +205,11 @@ record AdyenEvent(Json item) {
         return new Authentic(new ProviderEvent(
                 id(),
                 event.about(),
-                call -> {
-                    String ours = call.providerRefundId();
+                send -> {
+                    String ours = send.providerRefundId();
                     ShownRefund returned = ours == null ? null : parseRefund(ours, Status.FAILED);
                     ProviderOutcome outcome =
-                            Objects.requireNonNullElse(returned, named).comparedWith(call);
+                            Objects.requireNonNullElse(returned, named).comparedWith(send);
                     // A mismatch suggests money on its way, so a paid refund would ignore it as a late event.
                     return outcome instanceof ProviderOutcome.Mismatch ? new Unknown("reversal_differs") : outcome;
                 },

@@ -61,40 +61,40 @@ final class AdyenGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Adyen cannot express. */
     @Override
-    public String render(CallOrder call) {
-        return body(call, RefundLabels.of(call, settings));
+    public String render(CallOrder send) {
+        return body(send, RefundLabels.of(send, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder call, String stored) {
-        return RefundLabels.underAnySettings(call)
-                .anyMatch(labels -> body(call, labels).equals(stored));
+    public boolean isRequestFor(CallOrder send, String stored) {
+        return RefundLabels.underAnySettings(send)
+                .anyMatch(labels -> body(send, labels).equals(stored));
     }
 
-    private String body(CallOrder call, RefundLabels labels) {
-        requirePaymentId(call.providerPaymentId());
-        String key = call.providerKey().value();
+    private String body(CallOrder send, RefundLabels labels) {
+        requirePaymentId(send.providerPaymentId());
+        String key = send.providerKey().value();
         String reason = labels.reason().toUpperCase(Locale.ROOT).replace('_', ' ');
         return "{\"merchantAccount\":%s,\"amount\":{\"currency\":\"%s\",\"value\":%s},\"reference\":\"%s\"%s}"
                 .formatted(
                         Json.quoted(AdyenProvider.merchantAccount(settings)),
-                        call.amount().currency(),
-                        AdyenAmounts.toWire(call.amount()),
+                        send.amount().currency(),
+                        AdyenAmounts.toWire(send.amount()),
                         labels.orderNumber().isEmpty() ? key : labels.reference(key, LONGEST_REFERENCE),
                         Json.optionalField("merchantRefundReason", REASONS.contains(reason) ? reason : ""));
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        requirePaymentId(call.providerPaymentId());
-        String body = storedRequest(call);
-        HttpRequest.Builder post = settings.request("/v72/payments/" + call.providerPaymentId() + "/refunds")
+    public ProviderResult send(CallOrder send) {
+        requirePaymentId(send.providerPaymentId());
+        String body = storedRequest(send);
+        HttpRequest.Builder post = settings.request("/v72/payments/" + send.providerPaymentId() + "/refunds")
                 .header("X-API-Key", settings.get("api-key"))
-                .header("Idempotency-Key", call.providerKey().value())
+                .header("Idempotency-Key", send.providerKey().value())
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "refund-fence");
         return ProviderResult.of(
-                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(call, reply));
+                http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(send, reply));
     }
 
     /**
@@ -106,7 +106,7 @@ final class AdyenGateway extends HttpGateway {
         return key.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? key : null;
     }
 
-    private static ProviderResult read(CallOrder call, Replied reply) {
+    private static ProviderResult read(CallOrder send, Replied reply) {
         Json body = Json.of(reply.body());
         String evidence = body.keeping(
                 "status",
@@ -133,7 +133,7 @@ final class AdyenGateway extends HttpGateway {
                         amount,
                         status.equals("received") ? Status.PENDING : Status.UNKNOWN,
                         status)
-                .result(call, evidence);
+                .result(send, evidence);
     }
 
     private static ProviderOutcome error(Replied reply, Json body) {

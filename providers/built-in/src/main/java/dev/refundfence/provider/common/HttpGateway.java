@@ -32,7 +32,7 @@ public abstract class HttpGateway implements ProviderGateway {
         return settings.account();
     }
 
-    protected static String storedRequest(CallOrder call) {
-        return Objects.requireNonNull(call.sentRequest(), "sent_request must be stored before a send");
+    protected static String storedRequest(CallOrder send) {
+        return Objects.requireNonNull(send.sentRequest(), "sent_request must be stored before a send");
     }
 }

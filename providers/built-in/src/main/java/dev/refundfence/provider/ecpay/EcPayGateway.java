@@ -49,19 +49,19 @@ final class EcPayGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder call) {
-        EcPayTrade trade = EcPayTrade.of(call.providerPaymentId());
+    public String render(CallOrder send) {
+        EcPayTrade trade = EcPayTrade.of(send.providerPaymentId());
         return EcPayForm.text(Map.of(
                 "Action", "R",
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TradeNo", trade.tradeNo(),
-                "TotalAmount", Long.toString(WholeDollars.of(call.amount()))));
+                "TotalAmount", Long.toString(WholeDollars.of(send.amount()))));
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        String stored = storedRequest(call);
-        EcPayTrade trade = EcPayTrade.of(call.providerPaymentId());
+    public ProviderResult send(CallOrder send) {
+        String stored = storedRequest(send);
+        EcPayTrade trade = EcPayTrade.of(send.providerPaymentId());
         return EcPayReplies.toSend(
                 settings.get("merchant-id"), trade, post("/CreditDetail/DoAction", EcPayForm.fields(stored)));
     }

@@ -55,42 +55,42 @@ public final class LedgerGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id; see {@link LedgerPayment}. */
     @Override
-    public String render(CallOrder call) {
-        LedgerPayment payment = LedgerPayment.of(call.providerPaymentId());
+    public String render(CallOrder send) {
+        LedgerPayment payment = LedgerPayment.of(send.providerPaymentId());
         // Fields keep their insertion order, so the same refund gives the same bytes.
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("ref_tx", payment.debitTx())
                 .put("account_id", payment.accountId())
-                .put("amount_minor", call.amount().minor())
-                .put("currency", call.amount().currency())
+                .put("amount_minor", send.amount().minor())
+                .put("currency", send.amount().currency())
                 .toString();
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        byte[] body = storedRequest(call).getBytes(StandardCharsets.UTF_8);
+    public ProviderResult send(CallOrder send) {
+        byte[] body = storedRequest(send).getBytes(StandardCharsets.UTF_8);
         URI refunds = url("refunds");
-        String key = call.providerKey().value();
+        String key = send.providerKey().value();
         HttpRequest.Builder refund = signed(refunds, Signable.of("POST", refunds, body, key))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", key);
-        return LedgerReplies.toSend(call, http.exchange(refund, "POST", body));
+        return LedgerReplies.toSend(send, http.exchange(refund, "POST", body));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder call, Way way) {
+    public ProviderResult lookUp(CallOrder send, Way way) {
         return switch (way) {
             case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
             // Our key is the ledger's own id of the entry.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
                 LedgerReplies.toLookUp(
-                        call, get(url("transactions/" + call.providerKey().value())));
+                        send, get(url("transactions/" + send.providerKey().value())));
             case LIST_BY_PAYMENT -> {
-                String debit = LedgerPayment.of(call.providerPaymentId()).debitTx();
+                String debit = LedgerPayment.of(send.providerPaymentId()).debitTx();
                 String list = "debits/" + debit + "/refunds?limit=" + LARGEST_PAGE;
                 yield LedgerReplies.fromList(
-                        call,
+                        send,
                         contract().lookup().maxRequests(),
                         cursor -> get(url(list
                                 + cursor.map(after -> "&cursor=" + URLEncoder.encode(after, StandardCharsets.UTF_8))

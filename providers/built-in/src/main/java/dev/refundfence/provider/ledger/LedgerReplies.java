@@ -66,25 +66,25 @@ final class LedgerReplies {
     private static final Set<String> REJECTED_UNPROCESSED =
             Set.of("signature_missing", "signature_invalid", "signature_expired", "rate_limited");
 
-    private final CallOrder call;
+    private final CallOrder send;
     private final NextAction action;
 
-    private LedgerReplies(CallOrder call, NextAction action) {
-        this.call = call;
+    private LedgerReplies(CallOrder send, NextAction action) {
+        this.send = send;
         this.action = action;
     }
 
-    static ProviderResult toSend(CallOrder call, HttpResult http) {
-        return new LedgerReplies(call, NextAction.SEND).read(http);
+    static ProviderResult toSend(CallOrder send, HttpResult http) {
+        return new LedgerReplies(send, NextAction.SEND).read(http);
     }
 
-    static ProviderResult toLookUp(CallOrder call, HttpResult http) {
-        return new LedgerReplies(call, NextAction.RECONCILE).read(http);
+    static ProviderResult toLookUp(CallOrder send, HttpResult http) {
+        return new LedgerReplies(send, NextAction.RECONCILE).read(http);
     }
 
     /** A webhook or a list item is interpreted like the reply to a look-up. */
-    static ProviderOutcome toEvent(CallOrder call, LedgerBody event) {
-        return new LedgerReplies(call, NextAction.RECONCILE).entryOutcome(event);
+    static ProviderOutcome toEvent(CallOrder send, LedgerBody event) {
+        return new LedgerReplies(send, NextAction.RECONCILE).entryOutcome(event);
     }
 
     /** The entry in {@code body} as an event with that id; null if it is no readable entry. */
@@ -95,7 +95,7 @@ final class LedgerReplies {
                 : new ProviderEvent(
                         id,
                         new ProviderEvent.About(entry.txId(), null),
-                        call -> toEvent(call, body),
+                        send -> toEvent(send, body),
                         body.webhookReply(),
                         reported(entry, body.eventTime()));
     }
@@ -157,12 +157,12 @@ final class LedgerReplies {
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
-    static ProviderResult fromList(CallOrder call, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult fromList(CallOrder send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return Listing.read(
-                call, maxRequests, fetch, body -> page(call, LedgerBody.of(body)), http -> toLookUp(call, http));
+                send, maxRequests, fetch, body -> page(send, LedgerBody.of(body)), http -> toLookUp(send, http));
     }
 
-    private static Listing.Page page(CallOrder call, LedgerBody body) {
+    private static Listing.Page page(CallOrder send, LedgerBody body) {
         List<LedgerBody> items = body.items();
         if (items == null) {
             return Listing.Page.unreadable(body.reply(200));
@@ -174,13 +174,13 @@ final class LedgerReplies {
                 return Listing.Page.unreadable(body.reply(200));
             }
             // An entry under another key is never our evidence, even if its id was recorded for our refund.
-            Reply evidence = entry.txId().equals(call.providerKey().value()) ? item.reply(200) : null;
+            Reply evidence = entry.txId().equals(send.providerKey().value()) ? item.reply(200) : null;
             refunds.add(new ListedRefund(
                     entry.txId(),
                     entry.txId(),
                     entry.amount(),
                     null,
-                    toEvent(call, item),
+                    toEvent(send, item),
                     evidence,
                     report(entry.txId(), item)));
         }
@@ -193,7 +193,7 @@ final class LedgerReplies {
             // The refusal does not say how much was refunded, and the debit may have taken nothing. A hint of zero only
             // makes us list the debit's refunds.
             PaymentHint hint = ALREADY_REFUNDED_STATUSES.contains(body.string("status"))
-                    ? new PaymentHint(List.of(), new Money(0, call.amount().currency()))
+                    ? new PaymentHint(List.of(), new Money(0, send.amount().currency()))
                     : null;
             return new ProviderResult(outcome(reply, body), body.reply(reply.status(), hint))
                     .withReason(body.string("detail"));
@@ -246,7 +246,7 @@ final class LedgerReplies {
         boolean isOk = entry.status().equals("OK");
         String code = isOk ? "nothing_to_refund" : entry.status().toLowerCase(Locale.ROOT);
         ProviderOutcome outcome = entry.shown(status, status == ReportedRefund.Status.UNKNOWN ? entry.status() : code)
-                .comparedWith(call);
+                .comparedWith(send);
         // A refund that the ledger had accepted is Failed and not Declined, even in the reply to a resend.
         boolean isRefusal = action == NextAction.SEND && (isOk || REFUSED_ENTRIES.contains(entry.status()));
         return switch (outcome) {

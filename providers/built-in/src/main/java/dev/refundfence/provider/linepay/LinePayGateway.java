@@ -42,16 +42,16 @@ final class LinePayGateway extends HttpGateway {
 
     // A request without the amount would refund all that is left.
     @Override
-    public String render(CallOrder call) {
-        requirePaymentId(call.providerPaymentId());
-        return "{\"refundAmount\":" + WholeDollars.of(call.amount()) + "}";
+    public String render(CallOrder send) {
+        requirePaymentId(send.providerPaymentId());
+        return "{\"refundAmount\":" + WholeDollars.of(send.amount()) + "}";
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        String body = storedRequest(call);
-        requirePaymentId(call.providerPaymentId());
-        String path = PAYMENTS + "/" + call.providerPaymentId() + "/refund";
+    public ProviderResult send(CallOrder send) {
+        String body = storedRequest(send);
+        requirePaymentId(send.providerPaymentId());
+        String path = PAYMENTS + "/" + send.providerPaymentId() + "/refund";
         HttpResult result = http.exchange(signed(settings.request(path), path, body), "POST", body.getBytes(UTF_8));
         return ProviderResult.of(result, LinePayReplies::toSend);
     }

@@ -55,19 +55,19 @@ final class MollieGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder call) {
-        return body(call, RefundLabels.of(call, settings));
+    public String render(CallOrder send) {
+        return body(send, RefundLabels.of(send, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder call, String stored) {
-        return RefundLabels.underAnySettings(call)
-                .anyMatch(labels -> body(call, labels).equals(stored));
+    public boolean isRequestFor(CallOrder send, String stored) {
+        return RefundLabels.underAnySettings(send)
+                .anyMatch(labels -> body(send, labels).equals(stored));
     }
 
-    private String body(CallOrder call, RefundLabels labels) {
-        requirePaymentId(call.providerPaymentId());
-        Money amount = call.amount();
+    private String body(CallOrder send, RefundLabels labels) {
+        requirePaymentId(send.providerPaymentId());
+        Money amount = send.amount();
         String orderNumber = labels.orderNumber(LONGEST_ORDER_NUMBER);
         String description =
                 orderNumber + (orderNumber.isEmpty() || labels.reason().isEmpty() ? "" : ": ") + labels.reason();
@@ -77,35 +77,35 @@ final class MollieGateway extends HttpGateway {
                         BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
                                 .toPlainString(),
                         MollieRefund.KEY,
-                        call.providerKey(),
+                        send.providerKey(),
                         Json.optionalField("order_number", orderNumber),
                         Json.optionalField("description", Bounded.text(description, LONGEST_DESCRIPTION)));
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        String body = storedRequest(call);
-        HttpRequest.Builder post = request(payment(call.providerPaymentId()) + "/refunds")
+    public ProviderResult send(CallOrder send) {
+        String body = storedRequest(send);
+        HttpRequest.Builder post = request(payment(send.providerPaymentId()) + "/refunds")
                 .header("Content-Type", "application/json")
-                .header("Idempotency-Key", call.providerKey().value());
-        return MollieReplies.toSend(call, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
+                .header("Idempotency-Key", send.providerKey().value());
+        return MollieReplies.toSend(send, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder call, Way way) {
-        String payment = payment(call.providerPaymentId());
+    public ProviderResult lookUp(CallOrder send, Way way) {
+        String payment = payment(send.providerPaymentId());
         if (way != Way.PROVIDER_ID) {
             return Listing.read(
-                    call,
+                    send,
                     contract().lookup().maxRequests(),
                     from -> get(page(payment, from)),
-                    body -> MollieReplies.page(call, body),
-                    error -> MollieReplies.toLookUp(call, error));
+                    body -> MollieReplies.page(send, body),
+                    error -> MollieReplies.toLookUp(send, error));
         }
-        String id = Objects.requireNonNull(call.providerRefundId(), "no id of the refund is known");
+        String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return MollieRefund.ID.matcher(id).matches()
-                ? MollieReplies.toLookUpById(call, get(payment + "/refunds/" + id))
+                ? MollieReplies.toLookUpById(send, get(payment + "/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 

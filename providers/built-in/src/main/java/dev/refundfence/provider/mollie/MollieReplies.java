@@ -38,7 +38,7 @@ final class MollieReplies {
 
     private MollieReplies() {}
 
-    static ProviderResult toSend(CallOrder call, HttpResult http) {
+    static ProviderResult toSend(CallOrder send, HttpResult http) {
         return ProviderResult.of(http, reply -> {
             Json body = Json.of(reply.body());
             String detail = body.string("detail");
@@ -52,7 +52,7 @@ final class MollieReplies {
                                             DUPLICATE_WINDOW),
                                     reply,
                                     null)
-                            : toLookUp(call, reply);
+                            : toLookUp(send, reply);
                 case 404, 422 ->
                     error(
                             new Declined(
@@ -61,9 +61,9 @@ final class MollieReplies {
                                     "true".equals(reply.headers().get("idempotent-replayed"))),
                             reply,
                             REFUNDED_OR_CHARGED_BACK.matcher(detail).find()
-                                    ? new PaymentHint(List.of(call.providerPaymentId()), null)
+                                    ? new PaymentHint(List.of(send.providerPaymentId()), null)
                                     : null);
-                default -> toLookUp(call, reply);
+                default -> toLookUp(send, reply);
             };
         });
     }
@@ -77,11 +77,11 @@ final class MollieReplies {
                 : ReviewReason.REFUSAL_UNCLEAR;
     }
 
-    static ProviderResult toLookUp(CallOrder call, HttpResult http) {
+    static ProviderResult toLookUp(CallOrder send, HttpResult http) {
         return ProviderResult.of(http, reply -> {
             MollieRefund refund =
                     reply.status() == 200 || reply.status() == 201 ? MollieRefund.of(Json.of(reply.body())) : null;
-            return refund == null ? withoutRefund(reply) : refund.shown().result(call, refund.evidence());
+            return refund == null ? withoutRefund(reply) : refund.shown().result(send, refund.evidence());
         });
     }
 
@@ -89,10 +89,10 @@ final class MollieReplies {
      * A 404 is "not found" and not a failure. A cancelled refund used to give a 404, but so does an API key of another
      * profile.
      */
-    static ProviderResult toLookUpById(CallOrder call, HttpResult http) {
+    static ProviderResult toLookUpById(CallOrder send, HttpResult http) {
         return http instanceof Replied reply && mollieErrorStatus(reply) == 404
                 ? error(new NotFound("by its id"), reply, null)
-                : toLookUp(call, http);
+                : toLookUp(send, http);
     }
 
     /** Interprets a page of the account's refunds that was requested to begin with this id. */
@@ -115,7 +115,7 @@ final class MollieReplies {
         });
     }
 
-    static Listing.Page page(CallOrder call, String text) {
+    static Listing.Page page(CallOrder send, String text) {
         Json body = Json.of(text);
         List<MollieRefund> refunds = MollieRefund.onPage(body);
         var reply = new Reply("listed", null, body.keeping("count"));
@@ -124,7 +124,7 @@ final class MollieReplies {
                 : new Listing.Page(
                         reply,
                         refunds.stream()
-                                .map(refund -> refund.shown().listed(call, refund.evidence(), refund.madeAt()))
+                                .map(refund -> refund.shown().listed(send, refund.evidence(), refund.madeAt()))
                                 .toList(),
                         MollieRefund.isLast(body),
                         MollieRefund.next(body));

@@ -35,26 +35,26 @@ final class NewebPayGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder call) {
-        NewebPayTrade trade = trade(call.providerPaymentId());
+    public String render(CallOrder send) {
+        NewebPayTrade trade = trade(send.providerPaymentId());
         // CloseType 2 refunds. CloseType 1 would capture the payment.
         return "Amt=%s&MerchantOrderNo=%s&TradeNo=%s&IndexType=1&CloseType=2"
-                .formatted(WholeDollars.of(call.amount()), trade.orderNo(), trade.tradeNo());
+                .formatted(WholeDollars.of(send.amount()), trade.orderNo(), trade.tradeNo());
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        return send(call, Sending.now());
+    public ProviderResult send(CallOrder send) {
+        return send(send, Sending.now());
     }
 
     @Override
-    public ProviderResult send(CallOrder call, Sending sending) {
-        String stored = storedRequest(call);
-        NewebPayTrade trade = trade(call.providerPaymentId());
+    public ProviderResult send(CallOrder send, Sending sending) {
+        String stored = storedRequest(send);
+        NewebPayTrade trade = trade(send.providerPaymentId());
         String form = "RespondType=JSON&Version=1.1&" + stored + "&TimeStamp="
                 + sending.begunAt().getEpochSecond();
         String body = "MerchantID_=" + trade.merchantId() + "&PostData_=" + keys.encrypted(form);
-        return NewebPayReplies.toSend(trade, call.amount(), post("/API/CreditCard/Close", body));
+        return NewebPayReplies.toSend(trade, send.amount(), post("/API/CreditCard/Close", body));
     }
 
     @Override

@@ -56,27 +56,27 @@ final class PayPalGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that PayPal cannot express. */
     @Override
-    public String render(CallOrder call) {
-        return body(call, RefundLabels.of(call, settings));
+    public String render(CallOrder send) {
+        return body(send, RefundLabels.of(send, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder call, String stored) {
-        return RefundLabels.underAnySettings(call)
-                .anyMatch(labels -> body(call, labels).equals(stored));
+    public boolean isRequestFor(CallOrder send, String stored) {
+        return RefundLabels.underAnySettings(send)
+                .anyMatch(labels -> body(send, labels).equals(stored));
     }
 
-    private String body(CallOrder call, RefundLabels labels) {
-        requirePaymentId(call.providerPaymentId());
-        String currency = call.amount().currency();
-        BigDecimal major = BigDecimal.valueOf(call.amount().minor(), Money.decimals(currency));
+    private String body(CallOrder send, RefundLabels labels) {
+        requirePaymentId(send.providerPaymentId());
+        String currency = send.amount().currency();
+        BigDecimal major = BigDecimal.valueOf(send.amount().minor(), Money.decimals(currency));
         int decimals = PayPalProvider.COARSER_THAN_ISO.getOrDefault(currency, major.scale());
         if (major.stripTrailingZeros().scale() > decimals) {
-            throw new IllegalArgumentException("PayPal cannot express " + call.amount());
+            throw new IllegalArgumentException("PayPal cannot express " + send.amount());
         }
         // PayPal refuses a repeated invoice id, which guards against a double refund. The order number alone would also
         // block that order's second partial refund, so the start of our key is appended.
-        String key = call.providerKey().value();
+        String key = send.providerKey().value();
         String invoiceId = labels.orderNumber().isEmpty()
                 ? key
                 : labels.reference(key.substring(0, KEY_IN_INVOICE_ID), LONGEST_INVOICE_ID);
@@ -91,24 +91,24 @@ final class PayPalGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        HttpRequest.Builder post = settings.request(capture(call.providerPaymentId()) + "/refund")
-                .header("PayPal-Request-Id", call.providerKey().value())
+    public ProviderResult send(CallOrder send) {
+        HttpRequest.Builder post = settings.request(capture(send.providerPaymentId()) + "/refund")
+                .header("PayPal-Request-Id", send.providerKey().value())
                 // Without this header, PayPal's reply has no amount.
                 .header("Prefer", "return=representation");
-        String body = storedRequest(call);
-        return PayPalReplies.toSend(call, api.post(post, body));
+        String body = storedRequest(send);
+        return PayPalReplies.toSend(send, api.post(post, body));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder call, Way way) {
+    public ProviderResult lookUp(CallOrder send, Way way) {
         if (way != Way.PROVIDER_ID) {
-            return lookUpInOrder(call);
+            return lookUpInOrder(send);
         }
-        String id = Objects.requireNonNull(call.providerRefundId(), "no id of the refund is known");
+        String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return PayPalRefund.ID.matcher(id).matches()
-                ? PayPalReplies.toLookUp(call, api.get("/v2/payments/refunds/" + id))
+                ? PayPalReplies.toLookUp(send, api.get("/v2/payments/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
@@ -162,11 +162,11 @@ final class PayPalGateway extends HttpGateway {
      * Looks our refund up in the PayPal order of its capture, because only an order lists refunds. That is not always
      * possible: a subscription's capture has no order, and PayPal forgets old orders.
      */
-    private ProviderResult lookUpInOrder(CallOrder call) {
+    private ProviderResult lookUpInOrder(CallOrder send) {
         Function<HttpResult, ProviderResult> onError = http -> ProviderResult.of(http, PayPalReplies::withoutRefund);
-        HttpResult http = api.get(capture(call.providerPaymentId()));
+        HttpResult http = api.get(capture(send.providerPaymentId()));
         Json capture = Json.of(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
-        if (!capture.string("id").equals(call.providerPaymentId())) {
+        if (!capture.string("id").equals(send.providerPaymentId())) {
             return onError.apply(http);
         }
         String path = PayPalPayment.orderPath(capture);
@@ -176,7 +176,7 @@ final class PayPalGateway extends HttpGateway {
         HttpResult listed = api.get(path);
         return PayPalReplies.isWithheld(listed)
                 ? noLookUp(capture, "PayPal does not show the capture's order, and only an order lists refunds")
-                : Listing.read(call, 1, first -> listed, body -> page(call, Json.of(body)), onError);
+                : Listing.read(send, 1, first -> listed, body -> page(send, Json.of(body)), onError);
     }
 
     private static ProviderResult noLookUp(Json capture, String why) {
@@ -185,15 +185,15 @@ final class PayPalGateway extends HttpGateway {
                 new Reply("no_order", null, capture.keeping("id", "status")));
     }
 
-    private static Listing.Page page(CallOrder call, Json body) {
-        List<PayPalRefund> refunds = PayPalRefund.inOrder(body, call.providerPaymentId(), call.providerKey());
+    private static Listing.Page page(CallOrder send, Json body) {
+        List<PayPalRefund> refunds = PayPalRefund.inOrder(body, send.providerPaymentId(), send.providerKey());
         var reply = new Reply("listed", null, body.keeping("id", "status"));
         return refunds == null
                 ? Listing.Page.unreadable(reply)
                 : new Listing.Page(
                         reply,
                         refunds.stream()
-                                .map(refund -> refund.shown().listed(call, refund.evidence(), refund.madeAt()))
+                                .map(refund -> refund.shown().listed(send, refund.evidence(), refund.madeAt()))
                                 .toList(),
                         true,
                         Optional.empty());

@@ -157,8 +157,8 @@ record PayPalRefund(
     }
 
     /** This refund as the reply to a send or a look-up of our refund. */
-    ProviderResult result(CallOrder call) {
-        ProviderResult result = shown.result(call, evidence);
+    ProviderResult result(CallOrder send) {
+        ProviderResult result = shown.result(send, evidence);
         return result.outcome().namedRefundId() == null
                 ? result
                 : new ProviderResult(result.outcome(), withTotal(Objects.requireNonNull(result.reply())));

@@ -49,7 +49,7 @@ final class PayPalReplies {
 
     private PayPalReplies() {}
 
-    static ProviderResult toSend(CallOrder call, HttpResult http) {
+    static ProviderResult toSend(CallOrder send, HttpResult http) {
         if (http instanceof Replied reply && Set.of(400, 403, 404, 422).contains(reply.status())) {
             List<String> issues = issues(reply);
             // The reply is a refusal only if we know every issue in it. An unknown one, such as DUPLICATE_INVOICE_ID,
@@ -63,20 +63,20 @@ final class PayPalReplies {
                 return error(
                         refusals.getFirst(),
                         reply,
-                        moneyLeft ? new PaymentHint(List.of(call.providerPaymentId()), null) : null);
+                        moneyLeft ? new PaymentHint(List.of(send.providerPaymentId()), null) : null);
             }
         }
-        return ProviderResult.of(http, reply -> accepted(call, reply));
+        return ProviderResult.of(http, reply -> accepted(send, reply));
     }
 
     /**
      * Interprets a reply that is no known refusal. PayPal may omit the link to the capture, which is then the one in
      * our request. It may omit the amount too, and the refund is then pending until a look-up shows it.
      */
-    private static ProviderResult accepted(CallOrder call, Replied reply) {
-        PayPalRefund refund = refund(reply, call.providerPaymentId());
+    private static ProviderResult accepted(CallOrder send, Replied reply) {
+        PayPalRefund refund = refund(reply, send.providerPaymentId());
         if (refund != null) {
-            return refund.result(call);
+            return refund.result(send);
         }
         Json body = Json.of(reply.body());
         String id = body.string("id");
@@ -91,15 +91,15 @@ final class PayPalReplies {
                 : withoutRefund(reply);
     }
 
-    static ProviderResult toLookUp(CallOrder call, HttpResult http) {
+    static ProviderResult toLookUp(CallOrder send, HttpResult http) {
         return ProviderResult.of(http, reply -> {
             // A refund without a link to its capture is assumed to be of our payment only if it has our key. Its id
             // does not prove that, because an operator may have typed it.
             boolean hasOurKey = Json.of(reply.body())
                     .string("custom_id")
-                    .equals(call.providerKey().value());
-            PayPalRefund refund = refund(reply, hasOurKey ? call.providerPaymentId() : "");
-            return refund == null ? withoutRefund(reply) : refund.result(call);
+                    .equals(send.providerKey().value());
+            PayPalRefund refund = refund(reply, hasOurKey ? send.providerPaymentId() : "");
+            return refund == null ? withoutRefund(reply) : refund.result(send);
         });
     }
 

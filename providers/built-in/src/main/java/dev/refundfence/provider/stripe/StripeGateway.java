@@ -52,49 +52,49 @@ final class StripeGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
     @Override
-    public String render(CallOrder call) {
-        return render(call, PaymentRead.NONE);
+    public String render(CallOrder send) {
+        return render(send, PaymentRead.NONE);
     }
 
     @Override
-    public String render(CallOrder call, PaymentRead read) {
+    public String render(CallOrder send, PaymentRead read) {
         Split split = read instanceof PaymentRead.Shown shown ? shown.split() : Split.NONE;
-        return StripeRequest.of(call, RefundLabels.of(call, settings), SellersShare.takenBack(settings, split))
+        return StripeRequest.of(send, RefundLabels.of(send, settings), SellersShare.takenBack(settings, split))
                 .toString();
     }
 
     @Override
-    public boolean isRequestFor(CallOrder call, String stored) {
-        return RefundLabels.underAnySettings(call)
-                .flatMap(labels -> Stream.of(Split.values()).map(split -> StripeRequest.of(call, labels, split)))
+    public boolean isRequestFor(CallOrder send, String stored) {
+        return RefundLabels.underAnySettings(send)
+                .flatMap(labels -> Stream.of(Split.values()).map(split -> StripeRequest.of(send, labels, split)))
                 .anyMatch(request -> request.hasSameParameters(stored));
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        StripeRequest stored = StripeRequest.parse(storedRequest(call));
+    public ProviderResult send(CallOrder send) {
+        StripeRequest stored = StripeRequest.parse(storedRequest(send));
         HttpRequest.Builder post = request(REFUNDS, stored.version())
                 .header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8")
-                .header("Idempotency-Key", call.providerKey().value());
+                .header("Idempotency-Key", send.providerKey().value());
         return StripeReplies.toSend(
-                call, http.exchange(post, "POST", stored.form().getBytes(StandardCharsets.UTF_8)));
+                send, http.exchange(post, "POST", stored.form().getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder call, Way way) {
+    public ProviderResult lookUp(CallOrder send, Way way) {
         return switch (way) {
             case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
             case PROVIDER_ID -> {
-                String id = Objects.requireNonNull(call.providerRefundId(), "no id of the refund is known");
+                String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
                 // Validate the id: an operator may have typed it.
                 yield StripeBody.ID.matcher(id).matches()
-                        ? StripeReplies.toLookUp(call, get(REFUNDS + "/" + id))
+                        ? StripeReplies.toLookUp(send, get(REFUNDS + "/" + id))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
             // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
-                requirePaymentId(call.providerPaymentId());
-                yield StripePayments.lookUp(call, contract().lookup().maxRequests(), this::get);
+                requirePaymentId(send.providerPaymentId());
+                yield StripePayments.lookUp(send, contract().lookup().maxRequests(), this::get);
             }
         };
     }

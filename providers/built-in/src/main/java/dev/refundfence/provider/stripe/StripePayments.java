@@ -139,7 +139,7 @@ final class StripePayments {
      * Looks our refund up in the payment's list. If {@code maxRequests} leaves room, a further request checks whether
      * the oldest entry is a released rest, which is then not reported as a refund.
      */
-    static ProviderResult lookUp(CallOrder call, int maxRequests, Function<String, HttpResult> get) {
+    static ProviderResult lookUp(CallOrder send, int maxRequests, Function<String, HttpResult> get) {
         List<HttpResult> replies = new ArrayList<>();
         Function<String, HttpResult> limited = path -> {
             if (replies.size() == maxRequests) {
@@ -148,9 +148,9 @@ final class StripePayments {
             replies.add(get.apply(path));
             return replies.getLast();
         };
-        StripePayments payment = new StripePayments(call.providerPaymentId(), limited, maxRequests);
+        StripePayments payment = new StripePayments(send.providerPaymentId(), limited, maxRequests);
         ProviderResult result =
-                StripeReplies.fromList(call, maxRequests, last -> limited.apply(payment.refundsAfter(last)));
+                StripeReplies.fromList(send, maxRequests, last -> limited.apply(payment.refundsAfter(last)));
         if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
             return result;
         }

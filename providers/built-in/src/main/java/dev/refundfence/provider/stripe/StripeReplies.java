@@ -55,20 +55,20 @@ final class StripeReplies {
 
     private static final String LISTED = "listed";
 
-    private final CallOrder call;
+    private final CallOrder send;
     private final NextAction action;
 
-    private StripeReplies(CallOrder call, NextAction action) {
-        this.call = call;
+    private StripeReplies(CallOrder send, NextAction action) {
+        this.send = send;
         this.action = action;
     }
 
-    static ProviderResult toSend(CallOrder call, HttpResult http) {
-        return new StripeReplies(call, NextAction.SEND).read(http);
+    static ProviderResult toSend(CallOrder send, HttpResult http) {
+        return new StripeReplies(send, NextAction.SEND).read(http);
     }
 
-    static ProviderResult toLookUp(CallOrder call, HttpResult http) {
-        return new StripeReplies(call, NextAction.RECONCILE).read(http);
+    static ProviderResult toLookUp(CallOrder send, HttpResult http) {
+        return new StripeReplies(send, NextAction.RECONCILE).read(http);
     }
 
     /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
@@ -113,12 +113,12 @@ final class StripeReplies {
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
-    static ProviderResult fromList(CallOrder call, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult fromList(CallOrder send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return Listing.read(
-                call, maxRequests, fetch, body -> page(call, StripeBody.of(body)), http -> toLookUp(call, http));
+                send, maxRequests, fetch, body -> page(send, StripeBody.of(body)), http -> toLookUp(send, http));
     }
 
-    private static Listing.Page page(CallOrder call, StripeBody body) {
+    private static Listing.Page page(CallOrder send, StripeBody body) {
         List<StripeBody> items = body.items();
         if (items == null) {
             return Listing.Page.unreadable(body.reply(LISTED));
@@ -135,7 +135,7 @@ final class StripeReplies {
                     refund.providerKey(),
                     amount,
                     refund.madeAt(),
-                    refund.shown().comparedWith(call),
+                    refund.shown().comparedWith(send),
                     item.reply(LISTED),
                     report(refund.id(), item)));
         }
@@ -150,7 +150,7 @@ final class StripeReplies {
             StripeBody body = StripeBody.of(reply.body());
             ProviderOutcome outcome = outcome(reply, body);
             PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
-                    ? new PaymentHint(List.of(call.providerPaymentId()), null)
+                    ? new PaymentHint(List.of(send.providerPaymentId()), null)
                     : body.hint();
             return new ProviderResult(outcome, body.reply("http_" + reply.status(), hint))
                     .withReason(body.string("error", "message"));
@@ -164,7 +164,7 @@ final class StripeReplies {
                 StripeEntry refund = body.entry();
                 yield refund == null
                         ? new Unknown("unreadable_answer")
-                        : refund.shown().comparedWith(call);
+                        : refund.shown().comparedWith(send);
             }
             case 401, 403 ->
                 isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unknownOutcome(reply, code);

@@ -44,17 +44,17 @@ record StripeRequest(String version, String form) {
             Pattern.compile(VERSION + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
-    static StripeRequest of(CallOrder call, RefundLabels labels, Split takenBack) {
-        requirePaymentId(call.providerPaymentId());
+    static StripeRequest of(CallOrder send, RefundLabels labels, Split takenBack) {
+        requirePaymentId(send.providerPaymentId());
         String form = Stream.of(
-                        parameter("amount", Long.toString(StripeAmounts.toWire(call.amount()))),
+                        parameter("amount", Long.toString(StripeAmounts.toWire(send.amount()))),
                         parameter(
                                 "metadata[" + OPERATION_KEY + "]",
-                                call.key().operationKey().value()),
+                                send.key().operationKey().value()),
                         parameter(
                                 "metadata[" + PROVIDER_KEY + "]",
-                                call.providerKey().value()),
-                        parameter(parameterFor(call.providerPaymentId()), call.providerPaymentId()),
+                                send.providerKey().value()),
+                        parameter(parameterFor(send.providerPaymentId()), send.providerPaymentId()),
                         parameter("metadata[order_number]", labels.orderNumber(LONGEST_METADATA_VALUE)),
                         parameter("metadata[reason]", labels.reason(LONGEST_METADATA_VALUE)),
                         parameter("reason", REASONS.contains(labels.reason()) ? labels.reason() : ""),

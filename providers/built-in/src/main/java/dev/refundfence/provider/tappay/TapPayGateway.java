@@ -42,22 +42,22 @@ final class TapPayGateway extends HttpGateway {
 
     // A request without the amount would refund the whole payment.
     @Override
-    public String render(CallOrder call) {
-        requirePaymentId(call.providerPaymentId());
+    public String render(CallOrder send) {
+        requirePaymentId(send.providerPaymentId());
         return "{\"rec_trade_id\":%s,\"amount\":%s}"
-                .formatted(Json.quoted(call.providerPaymentId()), WholeDollars.of(call.amount()));
+                .formatted(Json.quoted(send.providerPaymentId()), WholeDollars.of(send.amount()));
     }
 
     @Override
-    public ProviderResult send(CallOrder call) {
-        return send(call, Sending.now());
+    public ProviderResult send(CallOrder send) {
+        return send(send, Sending.now());
     }
 
     @Override
-    public ProviderResult send(CallOrder call, Sending sending) {
-        String stored = storedRequest(call);
-        String body = prependField("bank_refund_id", bankRefundId(call.providerKey(), sending.refusedBefore()), stored);
-        return ProviderResult.of(post("/tpc/transaction/refund", body), reply -> TapPayReplies.toSend(call, reply));
+    public ProviderResult send(CallOrder send, Sending sending) {
+        String stored = storedRequest(send);
+        String body = prependField("bank_refund_id", bankRefundId(send.providerKey(), sending.refusedBefore()), stored);
+        return ProviderResult.of(post("/tpc/transaction/refund", body), reply -> TapPayReplies.toSend(send, reply));
     }
 
     @Override

@@ -37,7 +37,7 @@ final class TapPayReplies {
         return CODE.matcher(code).matches() ? code : "";
     }
 
-    static ProviderResult toSend(CallOrder call, Replied reply) {
+    static ProviderResult toSend(CallOrder send, Replied reply) {
         Json body = Json.of(reply.body());
         String evidence =
                 body.keeping("status", "refund_id", "refund_amount", "currency", "is_captured", "bank_result_code");
@@ -49,7 +49,7 @@ final class TapPayReplies {
         }
         // Only the status decides. A refusal may have a refund_id too, although no refund exists.
         return code.equals("0")
-                ? accepted(call, body, evidence)
+                ? accepted(send, body, evidence)
                 : new ProviderResult(refusal(code), new Reply(code, null, evidence))
                         .withReason(body.string("msg") + " " + body.string("bank_result_msg"));
     }
@@ -65,7 +65,7 @@ final class TapPayReplies {
                 : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
     }
 
-    private static ProviderResult accepted(CallOrder call, Json body, String evidence) {
+    private static ProviderResult accepted(CallOrder send, Json body, String evidence) {
         String id = body.string("refund_id");
         Money amount = WholeDollars.parse(body.scalar("refund_amount"));
         // The reply may lack a currency. TWD is then assumed, because the read before the send has checked the
@@ -79,10 +79,10 @@ final class TapPayReplies {
                     new Mismatch("currency " + currency + " (" + id + ")"), new Reply("0", null, evidence, id, null));
         }
         var reply = new Reply("0", amount, evidence, id, null);
-        if (body.has("rec_trade_id") && !body.string("rec_trade_id").equals(call.providerPaymentId())) {
+        if (body.has("rec_trade_id") && !body.string("rec_trade_id").equals(send.providerPaymentId())) {
             return new ProviderResult(new Mismatch("another payment (" + id + ")"), reply);
         }
-        return amount.equals(call.amount())
+        return amount.equals(send.amount())
                 ? new ProviderResult(new Succeeded(id), reply)
                 : new ProviderResult(new Mismatch("amount " + amount + " (" + id + ")"), reply);
     }
