@@ -125,9 +125,7 @@ final class Submit implements Callable<Integer> {
         return requireFinalAnswer(reply);
     }
 
-    /**
-     * Returns the reply, or throws {@link NoResponseException} if it is a temporary error that a repeat may get past.
-     */
+    /** Returns the reply, or throws {@link NoResponseException} for a temporary error that is worth a retry. */
     private static Reply requireFinalAnswer(Reply reply) {
         if (reply.status() >= 500 || reply.status() == 429 || reply.code().equals("replayed_request")) {
             throw new NoResponseException(

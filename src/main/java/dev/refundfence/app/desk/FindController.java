@@ -213,9 +213,7 @@ class FindController {
                         .toList();
     }
 
-    /**
-     * The links Today, Yesterday and so on. Their addresses have fixed dates, so a saved link shows the same tomorrow.
-     */
+    /** The links Today, Yesterday and so on. They have fixed dates, so a saved link shows the same day tomorrow. */
     static Map<String, String> shortcuts(CurrentUser user) {
         LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
         LocalDate first = today.withDayOfMonth(1);

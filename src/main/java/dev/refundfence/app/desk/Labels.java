@@ -94,9 +94,7 @@ final class Labels {
         return providerRefundId != null && providerRefundId.startsWith(ShownRefund.LOCAL);
     }
 
-    /**
-     * One line about money that has left a payment, such as {@code €15.00 · Refund at the provider re_1 · Confirmed}.
-     */
+    /** Describes money that has left a payment: {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
     public static String outflow(Outflow outflow, CurrentUser user) {
         Money amount = outflow.amount();
         return (amount == null ? message("common.amount_unknown") : user.money(amount.minor(), amount.currency()))

@@ -50,9 +50,7 @@ record Message(String text, String english) implements Serializable {
                 : of(refused.problem());
     }
 
-    /**
-     * A translated summary of an error code, to go before its English detail. It is empty if the user reads English.
-     */
+    /** A translated summary of an error code, to go before its English detail. It is empty for English readers. */
     static String gist(String code) {
         return Messages.firstOf("problem." + code, "problem.other");
     }

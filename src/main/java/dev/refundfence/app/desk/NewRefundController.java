@@ -80,9 +80,7 @@ class NewRefundController {
         return show(Form.of(parameters), null, model);
     }
 
-    /**
-     * The field {@code step} is {@code change} to go back to the form, {@code send} to request, or empty to preview.
-     */
+    /** The field {@code step} is {@code change} to edit the form, {@code send} to request, or empty to preview. */
     @PostMapping(PATH)
     String submit(@RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);

@@ -218,9 +218,7 @@ class PaymentController {
                 label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / percent));
     }
 
-    /**
-     * The amount under dispute. A dispute whose amount is unknown, or in another currency, counts as the whole payment.
-     */
+    /** The disputed amount. A dispute of an unknown amount or in another currency counts as the whole payment. */
     private static long disputedMinor(Standing standing, Money captured) {
         long named = standing.openDisputes().stream()
                 .mapToLong(open ->

@@ -1,5 +1,8 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.store.review.Proposal;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.activity.Providers;
@@ -43,6 +46,7 @@ class ProvidersPageController {
     private final BacklogCounts backlog;
     private final LowBalances balances;
     private final WebhookGaps gaps;
+    private final ReviewService reviews;
     private final PaymentQueries payments;
 
     ProvidersPageController(
@@ -52,8 +56,10 @@ class ProvidersPageController {
             BacklogCounts backlog,
             LowBalances balances,
             WebhookGaps gaps,
+            ReviewService reviews,
             PaymentQueries payments) {
         this.gaps = gaps;
+        this.reviews = reviews;
         this.providers = providers;
         this.controls = controls;
         this.service = service;
@@ -180,6 +186,35 @@ class ProvidersPageController {
                 () -> service.reportTopUp(provider, reason, user.name()),
                 user,
                 redirect);
+    }
+
+    /** A webhook gap is a period whose webhooks a failover may have lost. Accepting one takes two operators. */
+    @PostMapping("/desk/providers/gap/accept")
+    String proposeToAcceptGap(
+            @RequestParam String provider,
+            @RequestParam long version,
+            @RequestParam String evidence,
+            @RequestParam String reason,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        Runnable propose = () -> {
+            var grounds = new Proposal.Grounds(
+                    ResolutionBody.text("evidence", evidence), ResolutionBody.text("reason", reason));
+            ReviewService.outcome(gaps.propose(provider, version, grounds, user.name()));
+        };
+        return change(message("gap.now_proposed"), propose, user, redirect);
+    }
+
+    @PostMapping("/desk/providers/gap/approve")
+    String approveGap(@RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
+        return change(
+                message("gap.now_accepted"), () -> reviews.approve(id, effect, user.name()), user, redirect);
+    }
+
+    @PostMapping("/desk/providers/gap/reject")
+    String rejectGap(@RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
+        return change(
+                message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }
 
     /** Runs the command, and returns to the Providers page with the message {@code done} or with the refusal. */

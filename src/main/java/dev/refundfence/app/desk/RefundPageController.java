@@ -67,9 +67,7 @@ class RefundPageController {
         return news(changed, message("refund.changed"), user.link(scope, key) + "&seen=" + seen);
     }
 
-    /**
-     * Answers a page's polling: 204 if nothing has changed, and otherwise a notice and a status that ends the polling.
-     */
+    /** Answers a page's polling: 204 if nothing has changed, else a notice with the status that stops the polling. */
     static ModelAndView news(boolean changed, String text, String link) {
         return new ModelAndView(
                 "parts :: news",

@@ -86,9 +86,7 @@ record RefundView(
         return RefundState.of(refund().state());
     }
 
-    /**
-     * Why the refund waits: a review reason, a case reason or a hold, as the inbox names them; null if there is none.
-     */
+    /** The review reason, case reason or hold for which the refund waits, as the inbox names it; null if none. */
     public @Nullable String cause() {
         if (work != null) {
             return work.reason();
@@ -225,9 +223,7 @@ record RefundView(
         return standing.outflows().stream().map(Entry::outflow).filter(own -> own.kind() == kind && own.counts());
     }
 
-    /**
-     * This refund's outflows that the provider has confirmed as paid or pending, and that no later report contradicts.
-     */
+    /** This refund's outflows that the provider has confirmed as paid or pending, and has not contradicted since. */
     private Stream<Outflow> confirmedByProvider() {
         return own(Outflow.Kind.REFUND)
                 .filter(own -> own.isConfirmed() && !own.status().isInDoubt());

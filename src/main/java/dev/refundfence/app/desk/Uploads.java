@@ -47,16 +47,12 @@ class Uploads {
                 : null;
     }
 
-    /**
-     * Compares the decoded path, as the container does when it chooses the servlet, so no spelling escapes the check.
-     */
+    /** Compares the decoded path, as the servlet container does, so that no encoding of it escapes the check. */
     static boolean isUpload(HttpServletRequest request) {
         return !request.getMethod().equals("GET") && PATHS.contains(request.getServletPath());
     }
 
-    /**
-     * The error page for a body that is too large or has no Content-Length, which browsers always send; otherwise null.
-     */
+    /** The error page for a body that is too large or lacks the Content-Length that browsers send; otherwise null. */
     static ErrorPages.@Nullable Failure tooLarge(HttpServletRequest request) {
         long length = request.getContentLengthLong();
         return length >= 0 && length <= MAX_FILE_BYTES + MULTIPART_OVERHEAD_BYTES

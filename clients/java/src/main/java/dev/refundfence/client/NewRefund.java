@@ -31,9 +31,7 @@ public record NewRefund(
     /** The maximum length of a reason, in characters. */
     public static final int MAX_REASON = 500;
 
-    /**
-     * Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed key, id, amount or reason.
-     */
+    /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed value. */
     public NewRefund {
         Fields.requireValidId("key", key);
         Fields.requireValidId("paymentId", paymentId);

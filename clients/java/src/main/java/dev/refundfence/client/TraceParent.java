@@ -39,9 +39,7 @@ public final class TraceParent {
         }
     }
 
-    /**
-     * Holds every use of OpenTelemetry's classes, so that they are loaded only if that optional dependency is present.
-     */
+    /** Holds every use of OpenTelemetry, so that it is loaded only if that optional dependency is present. */
     private static final class OpenTelemetry implements TextMapGetter<String> {
 
         static @Nullable String current() {

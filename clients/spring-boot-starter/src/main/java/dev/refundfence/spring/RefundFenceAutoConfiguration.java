@@ -36,10 +36,7 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/**
- * Provides {@link Refunds} and {@link OutboxRelay} on the application's primary {@code DataSource} and transaction
- * manager.
- */
+/** Provides {@link Refunds} and {@link OutboxRelay} on the primary {@code DataSource} and transaction manager. */
 @AutoConfiguration
 @ConditionalOnProperty(name = "refund-fence.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(RefundFenceProperties.class)

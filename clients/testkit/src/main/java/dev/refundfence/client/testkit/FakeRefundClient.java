@@ -54,10 +54,7 @@ public final class FakeRefundClient implements RefundClient {
     private boolean refusesCredentials;
     private boolean losesNextReply;
 
-    /**
-     * Sets the total that the fake provider reports as captured, so that the payment can be registered without an
-     * amount.
-     */
+    /** Sets the captured total at the fake provider, so that the payment can be registered without an amount. */
     public synchronized void capture(String providerPaymentId, Money total) {
         capturedAtProvider.put(providerPaymentId, total);
     }
