@@ -79,7 +79,7 @@ public final class StandInAdyen extends StandIn {
             "pspReference":"%s",%s"merchantAccountCode":"%s","merchantReference":"%s","amount":{"value":%s,"currency":"%s"},\
             "eventCode":"%s","success":"%s","eventDate":"%s","reason":""}}]}\
             """.formatted(
-                        Base64.getEncoder().encodeToString(Webhook.hmac(key, String.join(":", fields))),
+                        Base64.getEncoder().encodeToString(Crypto.hmacSha256(key, String.join(":", fields))),
                         fields[0],
                         fields[1].isEmpty() ? "" : "\"originalReference\":\"" + fields[1] + "\",",
                         fields[2],

@@ -4,13 +4,9 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,8 +14,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,16 +204,7 @@ public final class StandInEcPay extends StandInWithoutKeys {
     }
 
     private static byte[] aes(int mode, byte[] input) {
-        try {
-            Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
-            cipher.init(
-                    mode,
-                    new SecretKeySpec(HASH_KEY.getBytes(StandardCharsets.UTF_8), "AES"),
-                    new IvParameterSpec(HASH_IV.getBytes(StandardCharsets.UTF_8)));
-            return cipher.doFinal(input);
-        } catch (GeneralSecurityException wrongKeys) {
-            throw new IllegalArgumentException(wrongKeys);
-        }
+        return Crypto.aesCbc(mode, HASH_KEY, HASH_IV, input);
     }
 
     private String json(Payment payment, String gwsr) {
@@ -281,11 +266,6 @@ public final class StandInEcPay extends StandInWithoutKeys {
                 .replace("%21", "!")
                 .replace("%28", "(")
                 .replace("%29", ")");
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(encoded.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().withUpperCase().formatHex(digest);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return Crypto.sha256UpperCaseHex(encoded);
     }
 }

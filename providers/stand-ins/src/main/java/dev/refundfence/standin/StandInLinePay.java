@@ -4,13 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +18,6 @@ public final class StandInLinePay extends StandInWithoutKeys {
 
     private static final String CHANNEL_ID = "1650000001";
     private static final String CHANNEL_SECRET = "standInChannelSecretOfLinePay001";
-    private static final String HMAC = "HmacSHA256";
     private static final long FIRST_PAYMENT = 2_026_010_100_000_000_000L;
     private static final long FIRST_REFUND = 2_026_010_200_000_000_001L;
     private static final long ALL_THAT_IS_LEFT = -1;
@@ -140,13 +136,8 @@ public final class StandInLinePay extends StandInWithoutKeys {
     }
 
     private static String signature(String afterSecret) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(CHANNEL_SECRET.getBytes(UTF_8), HMAC));
-            return Base64.getEncoder().encodeToString(mac.doFinal((CHANNEL_SECRET + afterSecret).getBytes(UTF_8)));
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK has " + HMAC, impossible);
-        }
+        return Base64.getEncoder()
+                .encodeToString(Crypto.hmacSha256(CHANNEL_SECRET.getBytes(UTF_8), CHANNEL_SECRET + afterSecret));
     }
 
     private static Reply success(String info) {

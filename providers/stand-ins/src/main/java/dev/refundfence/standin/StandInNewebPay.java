@@ -2,15 +2,10 @@ package dev.refundfence.standin;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +62,7 @@ public final class StandInNewebPay extends StandInWithoutKeys {
             return MERCHANT.equals(fields.get("MerchantID_"))
                     && !decrypted(request).isEmpty();
         }
-        String expected = digest("IV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&Key=%s"
+        String expected = Crypto.sha256UpperCaseHex("IV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&Key=%s"
                 .formatted(
                         HASH_IV,
                         fields.getOrDefault("Amt", ""),
@@ -148,7 +143,7 @@ public final class StandInNewebPay extends StandInWithoutKeys {
         long dollars = payment.captured() / CENTS;
         boolean captured = isCaptured(payment.id());
         String[] numbers = payment.id().split("/", -1);
-        String checkCode = digest("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
+        String checkCode = Crypto.sha256UpperCaseHex("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
                 .formatted(HASH_IV, dollars, MERCHANT, numbers[0], numbers[1], HASH_KEY));
         int settled = moved.isEmpty() ? 0 : 3;
         String more = """
@@ -184,31 +179,13 @@ public final class StandInNewebPay extends StandInWithoutKeys {
     /** Empty unless the request was encrypted with this shop's secrets. */
     private static Map<String, String> decrypted(Request request) {
         try {
-            Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
-            cipher.init(
-                    Cipher.DECRYPT_MODE,
-                    new SecretKeySpec(bytes(HASH_KEY), "AES"),
-                    new IvParameterSpec(bytes(HASH_IV)));
             byte[] sent = HexFormat.of().parseHex(Request.form(request.body()).getOrDefault("PostData_", ""));
-            Map<String, String> fields = Request.form(new String(cipher.doFinal(sent), StandardCharsets.UTF_8));
+            byte[] plain = Crypto.aesCbc(Cipher.DECRYPT_MODE, HASH_KEY, HASH_IV, sent);
+            Map<String, String> fields = Request.form(new String(plain, StandardCharsets.UTF_8));
             // A wrong IV garbles only the first block, in which our requests have this field.
             return "JSON".equals(fields.get("RespondType")) ? fields : Map.of();
-        } catch (GeneralSecurityException | IllegalArgumentException garbled) {
+        } catch ( IllegalArgumentException garbled) {
             return Map.of();
         }
-    }
-
-    private static String digest(String text) {
-        try {
-            return HexFormat.of()
-                    .withUpperCase()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes(text)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }
