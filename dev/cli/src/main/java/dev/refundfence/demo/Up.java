@@ -64,13 +64,13 @@ final class Up implements Callable<Integer> {
     }
 
     private int detach(Progress progress) throws InterruptedException {
-        StackState state = new DetachedStack(
-                        LocalStack.folder(),
-                        DevMain.class.getName(),
-                        "up",
-                        "--foreground",
-                        "--all-interfaces=" + allInterfaces)
-                .start(progress);
+        StackState state = DetachedStack.start(
+                progress,
+                LocalStack.folder(),
+                DevMain.class.getName(),
+                "up",
+                "--foreground",
+                "--all-interfaces=" + allInterfaces);
         print(state.addresses(), System.out);
         sayLogins(progress);
         progress.say("./refunds down stops it");

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * A child process that logs to a file and never outlives this JVM. It is tied to a pipe that only this JVM holds open, so it ends even
@@ -135,6 +136,28 @@ public final class Child {
         }
         stop();
         return -1;
+    }
+
+    /**
+     * Waits until the process listens on the port and {@code answers} returns true. The port is tried first, because a
+     * failed connect of the JDBC driver or of gRPC is slow.
+     *
+     * @throws ServiceMissingException if the process ends or the time runs out; the process is then stopped
+     */
+    void awaitReady(int port, Duration atMost, BooleanSupplier answers) {
+        long deadline = System.nanoTime() + atMost.toNanos();
+        try {
+            while (!Ports.isBusy(port) || !answers.getAsBoolean()) {
+                if (!isAlive() || System.nanoTime() - deadline > 0) {
+                    throw new ServiceMissingException(
+                            command.name() + " does not answer at port " + port + "; " + log() + " says: " + errors());
+                }
+                Processes.pause();
+            }
+        } catch (ServiceMissingException e) {
+            stop();
+            throw e;
+        }
     }
 
     /** Sends SIGTERM, then SIGKILL after the grace period, and waits for the exit. Idempotent. */

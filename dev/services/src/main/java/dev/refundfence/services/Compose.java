@@ -70,7 +70,7 @@ final class Compose {
             return Optional.empty();
         }
         Folders.write(plan.folder().resolve(STARTED), "");
-        DatabaseAddress address = DatabaseAddress.loopback(
+        DatabaseAddress address = new DatabaseAddress(
                 plan.port(StackPort.DATABASE), "root", variables.getOrDefault("STACK_DATABASE_PASSWORD", ""));
         return Optional.of(new Servers(
                 new DatabaseServer(address, ServerSource.DOCKER, control("database")),
@@ -82,7 +82,7 @@ final class Compose {
     }
 
     private ServerControl control(String service) {
-        return ServerControl.stoppedBy(() -> start("down", service).await(DOWN));
+        return () -> start("down", service).await(DOWN);
     }
 
     /** Reads the secrets in the file, after generating the missing ones. */

@@ -46,7 +46,7 @@ final class Containers {
         MySQLContainer container = new MySQLContainer(byDigest(MYSQL)).withPassword(password);
         container.setCommand(place.serverOptions().toArray(String[]::new));
         container.setPortBindings(List.of(onLoopback(port, MySQLContainer.MYSQL_PORT)));
-        DatabaseAddress address = DatabaseAddress.loopback(port, "root", password);
+        DatabaseAddress address = new DatabaseAddress(port, "root", password);
         return Optional.of(new DatabaseServer(address, ServerSource.DOCKER, run(container, address::answers)));
     }
 
@@ -90,22 +90,17 @@ final class Containers {
             container.stop();
             throw new ServiceMissingException("the container does not start: " + rootMessage(e), e);
         }
+        var docker = container.getDockerClient();
         return new ServerControl() {
             @Override
             public void start() {
-                container
-                        .getDockerClient()
-                        .startContainerCmd(container.getContainerId())
-                        .exec();
+                docker.startContainerCmd(container.getContainerId()).exec();
                 await(container, answers);
             }
 
             @Override
             public void kill() {
-                container
-                        .getDockerClient()
-                        .killContainerCmd(container.getContainerId())
-                        .exec();
+                docker.killContainerCmd(container.getContainerId()).exec();
                 while (container.isRunning()) {
                     Processes.pause();
                 }

@@ -94,7 +94,7 @@ public final class DatabaseServer implements AutoCloseable {
 
     /** Host and port, for messages. */
     public String where() {
-        return address.server().substring("jdbc:mysql://".length()).replace("/", "");
+        return address.hostAndPort();
     }
 
     @Override
@@ -183,7 +183,7 @@ public final class DatabaseServer implements AutoCloseable {
 
     private ServiceMissingException unreachable(SQLException e) {
         return new ServiceMissingException(
-                "the database at " + address.server() + " refuses us as user " + address.user() + ": " + e.getMessage(),
+                "the database at " + where() + " refuses us as user " + address.user() + ": " + e.getMessage(),
                 e);
     }
 }

@@ -16,30 +16,19 @@ import java.util.stream.Stream;
  * the stack.
  */
 public final class DetachedStack {
-    private final Path folder;
-    private final String main;
-    private final List<String> arguments;
+    private DetachedStack() {}
 
     /**
-     * @param folder of the stack; the owner must save its {@link StackState} there when everything is up
-     * @param main the class that owns the stack
-     * @param arguments that make that class own the stack
-     */
-    public DetachedStack(Path folder, String main, String... arguments) {
-        this.folder = folder;
-        this.main = main;
-        this.arguments = List.of(arguments);
-    }
-
-    /**
-     * Returns when everything is ready. If we are stopped meanwhile, so is the stack.
+     * Returns when the stack is ready. If this JVM is stopped before that, the stack is stopped too.
      *
+     * @param folder the stack's folder, in which the owner must save its {@link StackState} when everything is up
+     * @param command the main class of the owner process, followed by its arguments
      * @throws ServiceMissingException if the owner exits early; its output has been passed to {@code progress}
      */
-    public StackState start(Progress progress) {
+    public static StackState start(Progress progress, Path folder, String... command) {
         Path log = Folders.createPrivate(folder).resolve("stack.log");
         Folders.delete(log);
-        Process owner = launch(log);
+        Process owner = launch(folder, List.of(command), log);
         Runnable stop = owner::destroy;
         AtExit.add(stop);
         int printed = 0;
@@ -67,7 +56,7 @@ public final class DetachedStack {
     }
 
     /** This JVM's class path with copies of the project's own jars, which the next build replaces. */
-    private String classPath() {
+    private static String classPath(Path folder) {
         return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
                 .map(Path::of)
                 .map(entry -> Files.isRegularFile(entry) && entry.endsWith("target/" + entry.getFileName())
@@ -77,10 +66,10 @@ public final class DetachedStack {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    private Process launch(Path log) {
+    private static Process launch(Path folder, List<String> arguments, Path log) {
         List<String> command = new ArrayList<>();
         Processes.onPath("setsid").ifPresent(setsid -> command.add(setsid.toString()));
-        command.addAll(Processes.java(List.of("-Drefunds.home=" + Folders.home(), "-cp", classPath(), main)));
+        command.addAll(Processes.java(List.of("-Drefunds.home=" + Folders.home(), "-cp", classPath(folder))));
         command.addAll(arguments);
         try {
             // No pipe to this JVM: the owner must outlive it.

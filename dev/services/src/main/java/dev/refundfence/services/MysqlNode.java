@@ -78,14 +78,8 @@ public final class MysqlNode implements AutoCloseable {
                 "--gtid-mode=ON",
                 "--enforce-gtid-consistency=ON"));
         arguments.addAll(options);
-        Child started = Child.start(new Child.Command("mysqld", command(arguments), Map.of(), log()), PATIENCE);
-        child = started;
-        while (!Ports.isBusy(port) || !address(port).answers()) {
-            if (!started.isAlive()) {
-                throw new ServiceMissingException(log() + " says: " + started.errors());
-            }
-            Processes.pause();
-        }
+        child = Child.start(new Child.Command("mysqld", command(arguments), Map.of(), log()), PATIENCE);
+        child.awaitReady(port, PATIENCE, address(port)::answers);
     }
 
     private List<String> command(List<String> arguments) {
@@ -111,8 +105,7 @@ public final class MysqlNode implements AutoCloseable {
 
     /** Creates a schema with its users. Its URL names {@code routerPort}, which must lead to this server now. */
     public SchemaAccess createSchema(String name, int routerPort) {
-        try (DatabaseServer server =
-                new DatabaseServer(address(routerPort), ServerSource.PATH, ServerControl.stoppedBy(() -> {}))) {
+        try (DatabaseServer server = new DatabaseServer(address(routerPort), ServerSource.PATH, () -> {})) {
             return server.createSchema(name);
         }
     }
@@ -164,7 +157,7 @@ public final class MysqlNode implements AutoCloseable {
     }
 
     private DatabaseAddress address(int at) {
-        return DatabaseAddress.loopback(at, USER, password);
+        return new DatabaseAddress(at, USER, password);
     }
 
     private Path data() {

@@ -28,12 +28,7 @@ final class MysqlProcess implements ServerControl {
      * @param environment variables added to ours
      * @param mysql whether it is MySQL; MariaDB does not support some of the options
      */
-    record Program(List<String> command, Map<String, String> environment, boolean mysql) {
-        Program {
-            command = List.copyOf(command);
-            environment = Map.copyOf(environment);
-        }
-    }
+    record Program(List<String> command, Map<String, String> environment, boolean mysql) {}
 
     private final Program program;
     private final DatabasePlace place;
@@ -47,7 +42,7 @@ final class MysqlProcess implements ServerControl {
         this.place = place;
         this.lock = lock;
         this.port = Ports.orFree(place.port());
-        this.address = DatabaseAddress.loopback(port, ADMIN, Randoms.letters(24));
+        this.address = new DatabaseAddress(port, ADMIN, Randoms.letters(24));
     }
 
     /**
@@ -126,16 +121,13 @@ final class MysqlProcess implements ServerControl {
         Child started = Child.start(
                 new Child.Command(
                         program.mysql() ? "mysqld" : "mariadbd",
-                        arguments(port, adminFile),
+                        arguments(adminFile),
                         program.environment(),
                         log(place)),
                 STOP);
         child = started;
         try {
-            awaitConnection(started, address, port);
-        } catch (ServiceMissingException e) {
-            started.stop();
-            throw e;
+            started.awaitReady(port, START, address::answers);
         } finally {
             Folders.delete(adminFile);
         }
@@ -158,7 +150,7 @@ final class MysqlProcess implements ServerControl {
         lock.close();
     }
 
-    private List<String> arguments(int port, Path adminFile) {
+    private List<String> arguments(Path adminFile) {
         List<String> arguments = new ArrayList<>(program.command());
         arguments.addAll(rootUser());
         arguments.addAll(List.of(
@@ -197,22 +189,6 @@ final class MysqlProcess implements ServerControl {
                 DROP USER IF EXISTS 'root'@'localhost', 'root'@'127.0.0.1', 'root'@'::1', ''@'localhost';
                 """.formatted(user, password));
         return file;
-    }
-
-    private static void awaitConnection(Child child, DatabaseAddress address, int port) {
-        long deadline = System.nanoTime() + START.toNanos();
-        while (System.nanoTime() < deadline) {
-            if (!child.isAlive()) {
-                throw new ServiceMissingException(child.log() + " says: " + child.errors());
-            }
-            // The driver's failed connects are costly.
-            if (Ports.isBusy(port) && address.answers()) {
-                return;
-            }
-            Processes.pause();
-        }
-        throw new ServiceMissingException("no answer at " + address.server() + " after " + START.toSeconds() + " s; "
-                + child.log() + " says: " + child.errors());
     }
 
     /** Stops a server that a killed run left behind. Two servers on one data folder would corrupt it. */

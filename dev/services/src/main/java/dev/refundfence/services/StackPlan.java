@@ -1,8 +1,6 @@
 package dev.refundfence.services;
 
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +30,7 @@ public record StackPlan(
             .collect(Collectors.joining(" "));
 
     public StackPlan {
-        Map<StackPort, Integer> copy = new EnumMap<>(StackPort.class);
-        copy.putAll(ports);
-        ports = Collections.unmodifiableMap(copy);
+        ports = Map.copyOf(ports);
         settings = Map.copyOf(settings);
         program = List.copyOf(program);
     }

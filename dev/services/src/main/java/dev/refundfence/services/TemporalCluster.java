@@ -47,8 +47,7 @@ public final class TemporalCluster implements AutoCloseable {
             cluster.configure(node);
             cluster.restart(node);
         }
-        var probe = new TemporalProbe("127.0.0.1:" + cluster.port(0));
-        probe.registerSearchAttributes();
+        new TemporalProbe("127.0.0.1:" + cluster.port(0)).registerSearchAttributes();
         return cluster;
     }
 
@@ -130,14 +129,7 @@ public final class TemporalCluster implements AutoCloseable {
                 new Child.Command("temporal", command, TemporalProcess.ENVIRONMENT, folder.resolve(node + ".log")),
                 Duration.ofSeconds(15));
         nodes.put(node, child);
-        var probe = new TemporalProbe("127.0.0.1:" + port(node));
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!Ports.isBusy(port(node)) || !probe.tryToRegisterNamespace()) {
-            if (!child.isAlive() || System.nanoTime() - deadline > 0) {
-                throw new ServiceMissingException(child.log() + " says: " + child.errors());
-            }
-            Processes.pause();
-        }
+        child.awaitReady(port(node), PATIENCE, new TemporalProbe("127.0.0.1:" + port(node))::tryToRegisterNamespace);
     }
 
     /** Of the node's frontend, on the loopback address. */

@@ -6,6 +6,7 @@ import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
+import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc.WorkflowServiceBlockingStub;
 import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -14,7 +15,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Administrative requests to a Temporal server without TLS. */
 final class TemporalProbe {
@@ -24,64 +25,32 @@ final class TemporalProbe {
         this.address = address;
     }
 
-    /** Waits until the namespace can be used; false when the time is over or {@code alive} no longer holds. */
-    boolean awaitNamespace(Duration atMost, BooleanSupplier alive) {
-        WorkflowServiceStubs stubs = connect();
-        try {
-            long deadline = System.nanoTime() + atMost.toNanos();
-            while (System.nanoTime() < deadline && alive.getAsBoolean()) {
-                if (hasNamespace(stubs)) {
-                    return true;
-                }
-                Processes.pause();
-            }
-            return false;
-        } finally {
-            stubs.shutdownNow();
-        }
-    }
-
     /** Whether the namespace can be used now. */
     boolean hasNamespace() {
-        WorkflowServiceStubs stubs = connect();
-        try {
-            return hasNamespace(stubs);
-        } finally {
-            stubs.shutdownNow();
-        }
+        var request = DescribeNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
+        return call(2, server -> server.describeNamespace(request.build())) == Status.Code.OK;
     }
 
     /** Whether the server has registered the namespace now or before; false while it is starting. */
     boolean tryToRegisterNamespace() {
-        WorkflowServiceStubs stubs = connect();
+        var request = RegisterNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
+        request.getWorkflowExecutionRetentionPeriodBuilder()
+                .setSeconds(Duration.ofDays(1).toSeconds());
+        Status.Code status = call(10, server -> server.registerNamespace(request.build()));
+        return status == Status.Code.OK || status == Status.Code.ALREADY_EXISTS;
+    }
+
+    /** Makes one request on a new connection, and returns its gRPC status. */
+    private Status.Code call(int timeoutSeconds, Consumer<WorkflowServiceBlockingStub> request) {
+        WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(
+                WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
         try {
-            var request = RegisterNamespaceRequest.newBuilder().setNamespace(TemporalServer.NAMESPACE);
-            request.getWorkflowExecutionRetentionPeriodBuilder()
-                    .setSeconds(Duration.ofDays(1).toSeconds());
-            stubs.blockingStub().withDeadlineAfter(10, TimeUnit.SECONDS).registerNamespace(request.build());
-            return true;
+            request.accept(stubs.blockingStub().withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS));
+            return Status.Code.OK;
         } catch (StatusRuntimeException e) {
-            return e.getStatus().getCode() == Status.Code.ALREADY_EXISTS;
+            return e.getStatus().getCode();
         } finally {
             stubs.shutdownNow();
-        }
-    }
-
-    private WorkflowServiceStubs connect() {
-        return WorkflowServiceStubs.newServiceStubs(
-                WorkflowServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());
-    }
-
-    private boolean hasNamespace(WorkflowServiceStubs stubs) {
-        try {
-            stubs.blockingStub()
-                    .withDeadlineAfter(2, TimeUnit.SECONDS)
-                    .describeNamespace(DescribeNamespaceRequest.newBuilder()
-                            .setNamespace(TemporalServer.NAMESPACE)
-                            .build());
-            return true;
-        } catch (StatusRuntimeException notYet) {
-            return false;
         }
     }
 

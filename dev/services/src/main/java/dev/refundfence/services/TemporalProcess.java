@@ -60,17 +60,8 @@ final class TemporalProcess implements ServerControl {
 
     @Override
     public void start() {
-        Child started = Child.start(command, Duration.ofSeconds(15));
-        child = started;
-        // A gRPC channel that was refused once waits for seconds before it tries again.
-        while (started.isAlive() && !Ports.isBusy(port)) {
-            Processes.pause();
-        }
-        if (!new TemporalProbe("127.0.0.1:" + port).awaitNamespace(START, started::isAlive)) {
-            started.stop();
-            throw new ServiceMissingException(command.arguments().getFirst() + " does not answer at port " + port + "; "
-                    + started.log() + " says: " + started.errors());
-        }
+        child = Child.start(command, Duration.ofSeconds(15));
+        child.awaitReady(port, START, new TemporalProbe("127.0.0.1:" + port)::hasNamespace);
     }
 
     @Override

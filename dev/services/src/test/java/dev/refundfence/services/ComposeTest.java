@@ -138,7 +138,11 @@ class ComposeTest {
 
     @Test
     void driver_settings_are_those_of_the_code() {
-        String settings = DatabaseAddress.of("h", 1, "u", "p").url("s").replaceFirst(".*\\?", "");
+        String settings = new DatabaseAddress(1, "u", "p")
+                .url("s")
+                .replaceFirst(".*\\?", "")
+                // Between containers the connection uses TLS.
+                .replace("sslMode=DISABLED", "sslMode=PREFERRED");
         for (String service : List.of("application", "ledger")) {
             Map<String, Object> environment = map(services.get(service).get("environment"));
             String url = environment.entrySet().stream()

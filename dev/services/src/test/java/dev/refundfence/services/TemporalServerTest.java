@@ -12,7 +12,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,8 +44,7 @@ class TemporalServerTest {
     void test_server_inside_the_jvm_answers_and_has_no_ui() {
         try (TemporalServer server = TemporalServer.inJvm(0)) {
             assertThat(server.uiUrl()).isEmpty();
-            assertThat(new TemporalProbe(server.address()).awaitNamespace(Duration.ofSeconds(5), () -> true))
-                    .isTrue();
+            assertThat(new TemporalProbe(server.address()).hasNamespace()).isTrue();
         }
     }
 
