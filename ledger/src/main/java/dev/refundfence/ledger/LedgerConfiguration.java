@@ -29,10 +29,8 @@ import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.Environment;
 import org.springframework.http.MediaType;
 import org.springframework.scheduling.annotation.EnableScheduling;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
@@ -64,17 +62,8 @@ class LedgerConfiguration implements WebMvcConfigurer {
                         RequestAuthenticator.Keys.NONE));
     }
 
-    /** Also refuses a fault plan that would be ignored. Fault injection is in the module {@code ledger-faults}. */
     @Bean
-    LedgerProperties.Checked checkedSettings(LedgerProperties settings, Environment environment) {
-        if (!environment.getProperty("ledger.faults.plan", "").isBlank()) {
-            if (!environment.matchesProfiles("dev", "test")) {
-                throw StartRefused.faultPlan("is set, and faults exist only in the profiles dev and test");
-            }
-            if (!ClassUtils.isPresent("dev.refundfence.ledger.fault.FaultPlan", null)) {
-                throw StartRefused.faultPlan("is set, but the production jar has no fault injection");
-            }
-        }
+    LedgerProperties.Checked checkedSettings(LedgerProperties settings) {
         return settings.checked();
     }
 
@@ -118,7 +107,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
             try {
                 flyway.migrate();
             } catch (FlywayException failure) {
-                throw check.refused("its tables cannot be brought up to date: " + failure.getMessage(), failure);
+                throw check.refused("cannot be migrated: " + failure.getMessage(), failure);
             }
             check.countsMatchedRows();
         };

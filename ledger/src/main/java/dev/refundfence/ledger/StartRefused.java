@@ -12,9 +12,6 @@ public final class StartRefused extends RuntimeException {
     private static final String SETTINGS = "Give each client a secret that it shares with the ledger, for a client"
             + " named shop: LEDGER_CLIENTS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
 
-    private static final String FAULTS = "Leave ledger.faults.plan (LEDGER_FAULTS_PLAN) out, or run ./refunds ledger"
-            + " --spring.profiles.active=dev and write the plan as docs/reference/ledger.md says.";
-
     /**
      * The exit status for an unavailable service. It is not passed to Spring, which would publish it to a closed context and print a
      * second failure.
@@ -39,11 +36,6 @@ public final class StartRefused extends RuntimeException {
 
     static StartRefused settings(String faults) {
         return new StartRefused("The ledger's settings are wrong: " + faults, SETTINGS, WRONG, null);
-    }
-
-    /** {@code fault} continues the sentence that starts with the setting's name. */
-    public static StartRefused faultPlan(String fault) {
-        return new StartRefused("ledger.faults.plan " + fault, FAULTS, WRONG, null);
     }
 
     String action() {

@@ -25,20 +25,6 @@ import org.springframework.core.env.StandardEnvironment;
 class StartTest {
 
     @Test
-    void fault_plan_without_a_profile_that_has_faults_refuses_the_start() {
-        assertThatThrownBy(() -> check("--ledger.faults.plan={\"faults\":[]}"))
-                .isInstanceOf(StartRefused.class)
-                .hasMessage("ledger.faults.plan is set, and faults exist only in the profiles dev and test");
-    }
-
-    @Test
-    void fault_plan_for_the_production_ledger_refuses_the_start_in_any_profile() {
-        assertThatThrownBy(() -> check("--spring.profiles.active=dev", "--ledger.faults.plan={\"faults\":[]}"))
-                .isInstanceOf(StartRefused.class)
-                .hasMessage("ledger.faults.plan is set, but the production jar has no fault injection");
-    }
-
-    @Test
     void health_and_readiness_name_the_database_on_the_management_port() {
         TestLedger ledger = TestLedger.shared();
         assertThat(health(ledger, "/actuator/health").text("status")).isEqualTo("UP");
@@ -161,7 +147,7 @@ class StartTest {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(settings));
         LedgerProperties bound = Binder.get(environment).bindOrCreate("ledger", LedgerProperties.class);
-        new LedgerConfiguration().checkedSettings(bound, environment);
+        bound.checked();
     }
 
     private static String verify(SchemaAccess schema) {

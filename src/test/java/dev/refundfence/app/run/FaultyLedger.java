@@ -44,7 +44,7 @@ record FaultyLedger(String scope, RestClient http) {
     /** Enables random faults for all refunds. Keys are not forgotten, because that would break the ledger's contract. */
     void injectRandomFaults() {
         Stream<Map<String, Object>> rare = Stream.of(
-                        "answer_429 retry_after_s=1",
+                        "answer_429",
                         "cut_reply",
                         // Longer than the application's read time-out.
                         "delay_after ms=4000",

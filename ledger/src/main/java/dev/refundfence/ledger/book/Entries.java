@@ -29,22 +29,6 @@ final class Entries {
 
     private static final Field<LocalDateTime> NOW = DSL.field("UTC_TIMESTAMP(6)", SQLDataType.LOCALDATETIME);
 
-    private static final Field<?>[] ENTRY = {
-        WALLET_TX.SCOPE,
-        WALLET_TX.TX_ID,
-        WALLET_TX.OP,
-        WALLET_TX.ACCOUNT_ID,
-        WALLET_TX.AMOUNT_MINOR,
-        WALLET_TX.CURRENCY,
-        WALLET_TX.REQUEST_HASH,
-        WALLET_TX.STATUS,
-        WALLET_TX.RESPONSE,
-        WALLET_TX.REF_TX,
-        WALLET_TX.REFUNDED_MINOR,
-        WALLET_TX.PENDING_MINOR,
-        WALLET_TX.SETTLED_AT
-    };
-
     private final DSLContext sql;
 
     Entries(DSLContext sql) {
@@ -158,7 +142,7 @@ final class Entries {
     }
 
     Optional<StoredEntry> find(EntryKey key) {
-        return sql.select(ENTRY).from(WALLET_TX).where(is(key)).fetchOptional(Entries::read);
+        return sql.selectFrom(WALLET_TX).where(is(key)).fetchOptional(Entries::read);
     }
 
     /** Locks an entry that is known to exist (entries are never deleted). */
@@ -167,14 +151,13 @@ final class Entries {
     }
 
     Optional<StoredEntry> lockIfThere(EntryKey key) {
-        return sql.select(ENTRY).from(WALLET_TX).where(is(key)).forUpdate().fetchOptional(Entries::read);
+        return sql.selectFrom(WALLET_TX).where(is(key)).forUpdate().fetchOptional(Entries::read);
     }
 
     /** The refunds of a debit in the order of their keys, after {@code afterTxId} if given. */
     List<StoredEntry> refundsOf(EntryKey debit, @Nullable String afterTxId, int limit) {
         Condition after = afterTxId == null ? DSL.noCondition() : WALLET_TX.TX_ID.gt(afterTxId);
-        return sql.select(ENTRY)
-                .from(WALLET_TX)
+        return sql.selectFrom(WALLET_TX)
                 .where(WALLET_TX.SCOPE.eq(debit.scope()))
                 .and(WALLET_TX.REF_TX.eq(debit.txId()))
                 .and(WALLET_TX.OP.eq(Op.REFUND.name()))

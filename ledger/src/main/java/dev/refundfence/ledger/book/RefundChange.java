@@ -42,13 +42,13 @@ final class RefundChange {
     private Answer write(StoredEntry refund, StoredEntry debit, long balance) {
         long amount = refund.movement().amountMinor();
         long moved = transition.moves(amount);
-        entries.updateTotals(debit, transition.cause(), transition.applyTo(debit.totals(), amount));
+        entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), amount));
         if (moved != 0) {
             balances.add(refund.key().scope(), refund.movement().accountId(), moved);
         }
         // Money that left the wallet again is no longer refunded.
-        Answer answer = refund.replay().changed(transition.to(), balance + moved, Math.max(moved, 0));
-        entries.change(refund, transition.cause(), answer);
+        Answer answer = refund.replay().changed(transition.to, balance + moved, Math.max(moved, 0));
+        entries.change(refund, transition.cause, answer);
         return answer;
     }
 
@@ -61,26 +61,14 @@ final class RefundChange {
         /** The money of a booked refund leaves the wallet again. */
         RETURN(Status.OK, Cause.RETURN, Status.RETURNED);
 
-        private final Status from;
-        private final Cause cause;
-        private final Status to;
+        final Status from;
+        final Cause cause;
+        final Status to;
 
         Transition(Status from, Cause cause, Status to) {
             this.from = from;
             this.cause = cause;
             this.to = to;
-        }
-
-        Status from() {
-            return from;
-        }
-
-        Cause cause() {
-            return cause;
-        }
-
-        Status to() {
-            return to;
         }
 
         /** The change to the wallet's balance for a refund of this amount. */

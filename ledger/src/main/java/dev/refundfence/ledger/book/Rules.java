@@ -105,7 +105,7 @@ final class Rules {
      */
     static Optional<Why> obstacle(Transition transition, StoredEntry refund, long balanceMinor) {
         long moves = transition.moves(refund.movement().amountMinor());
-        if (refund.status() != transition.from()) {
+        if (refund.status() != transition.from) {
             return Optional.of(Why.STATUS);
         }
         if (moves < 0 && refund.totals().refundedMinor() == 0) {

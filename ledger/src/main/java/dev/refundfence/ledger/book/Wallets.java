@@ -52,8 +52,10 @@ public final class Wallets {
         String difference = existing.currency().equals(opening.currency())
                 ? "with another opening balance"
                 : "in " + existing.currency();
-        return new Opened.Different("account_id " + existing.accountId() + " was made " + difference
-                + "; repeat the first request unchanged, or choose another account_id");
+        return new Opened.Refused(new Refusal(
+                Refusal.Reason.WALLET_CONFLICT,
+                "account_id " + existing.accountId() + " was made " + difference
+                        + "; repeat the first request unchanged, or choose another account_id"));
     }
 
     /**
@@ -75,10 +77,7 @@ public final class Wallets {
         /** Exists with the same currency and opening balance; {@code wallet} has the current balance. */
         record AlreadyExists(Wallet wallet) implements Opened {}
 
-        /** Exists with other values; {@code detail} says which. */
-        record Different(String detail) implements Opened {}
-
-        /** The request is invalid. */
+        /** The request is invalid, or the wallet exists with another currency or opening balance. */
         record Refused(Refusal refusal) implements Opened {}
     }
 }

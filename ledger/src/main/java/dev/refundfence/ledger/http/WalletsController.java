@@ -6,7 +6,6 @@ import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallet;
 import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.Wallets.Opened;
@@ -45,7 +44,6 @@ class WalletsController {
         return switch (wallets.open(new Opening(client, account, body.currency(), body.balanceMinor()))) {
             case Opened.Made made -> Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
             case Opened.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
-            case Opened.Different different -> throw new ProblemException(Reason.WALLET_CONFLICT, different.detail());
             case Opened.Refused refused -> throw refused.refusal().problem();
         };
     }

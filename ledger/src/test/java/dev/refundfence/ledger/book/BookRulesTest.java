@@ -240,8 +240,10 @@ class BookRulesTest {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
         assertThat(open(shop, "TWD", 1000)).isEqualTo(new Opened.AlreadyExists(new Wallet(Shop.WALLET, "TWD", 700)));
-        assertThat(open(shop, "USD", 1000)).isInstanceOf(Opened.Different.class);
-        assertThat(open(shop, "TWD", 700)).isInstanceOf(Opened.Different.class);
+        assertThat(open(shop, "USD", 1000))
+                .hasFieldOrPropertyWithValue("refusal.reason", Refusal.Reason.WALLET_CONFLICT);
+        assertThat(open(shop, "TWD", 700))
+                .hasFieldOrPropertyWithValue("refusal.reason", Refusal.Reason.WALLET_CONFLICT);
         assertThat(open(shop, "ABC", 1000)).isInstanceOf(Opened.Refused.class);
         assertThat(open(shop, "TWD", -1)).isInstanceOf(Opened.Refused.class);
         assertThat(shop.balance()).isEqualTo(700);

@@ -247,14 +247,14 @@ class LaterRulesTest {
     void transition_based_on_stale_rows_changes_no_row(Transition transition) {
         Shop shop = shopWithPending(200);
         shop.book(shop.refund("refund-2", "pay-1", 200));
-        StoredEntry refund = stored(shop, transition.from() == Status.PENDING ? "refund-1" : "refund-2");
+        StoredEntry refund = stored(shop, transition.from == Status.PENDING ? "refund-1" : "refund-2");
         StoredEntry debit = stored(shop, "pay-1");
         shop.finish("refund-1", Ending.FAILED);
         shop.returnRefund("refund-2");
-        Answer answer = refund.replay().changed(transition.to(), 0, 0);
-        assertChangesNoRow(entries -> entries.change(refund, transition.cause(), answer));
+        Answer answer = refund.replay().changed(transition.to, 0, 0);
+        assertChangesNoRow(entries -> entries.change(refund, transition.cause, answer));
         assertChangesNoRow(
-                entries -> entries.updateTotals(debit, transition.cause(), transition.applyTo(debit.totals(), 200)));
+                entries -> entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), 200)));
         shop.assertConsistent();
     }
 

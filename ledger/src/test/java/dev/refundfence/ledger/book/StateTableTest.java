@@ -85,7 +85,7 @@ class StateTableTest {
     @Test
     void every_refund_transition_has_a_row() {
         assertThat(Stream.of(Transition.values())
-                        .map(transition -> new Row<>(transition.from(), transition.cause(), transition.to())))
+                        .map(transition -> new Row<>(transition.from, transition.cause, transition.to)))
                 .isSubsetOf(StateTable.ENTRIES.rows());
     }
 }

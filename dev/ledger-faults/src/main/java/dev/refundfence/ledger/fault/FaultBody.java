@@ -3,50 +3,27 @@ package dev.refundfence.ledger.fault;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON of one fault; omitted fields are null. Not a record, because the strict reader requires all fields of a record. */
-final class FaultBody {
-
-    @JsonProperty("do")
-    @Nullable
-    String what;
-
-    @JsonProperty
-    @Nullable
-    String on;
-
-    @JsonProperty
-    @Nullable
-    String forKey;
-
-    @JsonProperty
-    @Nullable
-    String forRefTx;
-
-    @JsonProperty
-    @Nullable
-    Double probability;
-
-    @JsonProperty
-    @Nullable
-    Long every;
-
-    @JsonProperty
-    @Nullable
-    Long times;
-
-    @JsonProperty
-    @Nullable
-    Long ms;
-
-    @JsonProperty
-    @Nullable
-    String end;
-
-    @JsonProperty
-    @Nullable
-    Long byMinor;
-
-    @JsonProperty
-    @Nullable
-    Long retryAfterS;
-}
+/**
+ * The JSON of one fault, as {@code docs/reference/ledger.md} describes it. Omitted fields are null.
+ *
+ * @param kind a {@link FaultKind} in lower case
+ * @param on {@code refund}, which is the default, or {@code look_up}
+ * @param forKey selects the requests with this idempotency key
+ * @param forRefTx selects the refunds of this debit
+ * @param probability selects each request with this probability
+ * @param every selects every n-th request; replays are neither counted nor selected
+ * @param times how often the fault is injected at most
+ * @param end how a pending refund ends: {@code ok}, which is the default, or {@code failed}
+ * @param byMinor what is added to a reported amount, in minor units
+ */
+record FaultBody(
+        @JsonProperty("do") @Nullable String kind,
+        @Nullable String on,
+        @Nullable String forKey,
+        @Nullable String forRefTx,
+        @Nullable Double probability,
+        @Nullable Long every,
+        @Nullable Long times,
+        @Nullable Long ms,
+        @Nullable String end,
+        @Nullable Long byMinor) {}

@@ -3,7 +3,6 @@ package dev.refundfence.ledger.fault;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that can be injected. {@code docs/reference/ledger.md} describes each. */
@@ -42,28 +41,15 @@ enum FaultKind {
         LOOK_UP_TEXT
     }
 
-    /** The fields that only some faults accept. */
-    enum Field {
-        MS,
-        END,
-        BY_MINOR,
-        RETRY_AFTER_S;
+    /** When it is injected into a refund request. */
+    final Moment inRefunds;
 
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
+    /** When it is injected into a look-up; null if it cannot be. */
+    final @Nullable Moment inLookUps;
 
-    private final Moment moment;
-    private final @Nullable Moment inLookUps;
-
-    FaultKind(Moment moment, @Nullable Moment inLookUps) {
-        this.moment = moment;
+    FaultKind(Moment inRefunds, @Nullable Moment inLookUps) {
+        this.inRefunds = inRefunds;
         this.inLookUps = inLookUps;
-    }
-
-    static Optional<FaultKind> of(String word) {
-        return Arrays.stream(values()).filter(kind -> kind.word().equals(word)).findFirst();
     }
 
     static List<String> words() {
@@ -75,30 +61,11 @@ enum FaultKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** When it is injected into a refund request. */
-    Moment moment() {
-        return moment;
-    }
-
-    /** When it is injected into a look-up; empty if it cannot be. */
-    Optional<Moment> inLookUps() {
-        return Optional.ofNullable(inLookUps);
-    }
-
-    boolean takes(Field field) {
-        return switch (field) {
-            case MS -> needsMs() || this == HIDE || this == PEND || this == FORGET_KEY;
-            case END -> this == PEND;
-            case BY_MINOR -> this == WRONG_AMOUNT;
-            case RETRY_AFTER_S -> this == ANSWER_429;
-        };
-    }
-
-    /** Whether {@code ms} is required. */
     boolean needsMs() {
-        return switch (this) {
-            case DELAY_BEFORE, DELAY_AFTER, RETURN -> true;
-            default -> false;
-        };
+        return this == DELAY_BEFORE || this == DELAY_AFTER || this == RETURN;
+    }
+
+    boolean allowsMs() {
+        return needsMs() || this == HIDE || this == PEND || this == FORGET_KEY;
     }
 }

@@ -4,12 +4,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.StartRefused;
 import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -24,11 +21,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** The active faults. They are kept in memory, so a restart returns to the configured plan. Thread-safe. */
+/** The active faults. They are kept in memory, so a restart clears them. Thread-safe. */
 @Component
 @Profile({"dev", "test"})
 class FaultPlan {
@@ -39,19 +35,10 @@ class FaultPlan {
     // Refunds that look-ups do not find, and until when.
     private final Map<String, Instant> hidden = new ConcurrentHashMap<>();
     private final Clock clock;
-    private volatile Plan now;
+    private volatile Plan now = new Plan(0, List.of(), new CountDownLatch(1));
 
-    /** Starts with the {@code configured} plan, in JSON; blank for none. */
-    FaultPlan(@Value("${ledger.faults.plan:}") String configured, Clock clock) {
+    FaultPlan(Clock clock) {
         this.clock = clock;
-        now = new Plan(0, List.of(), new CountDownLatch(1));
-        if (!configured.isBlank()) {
-            try {
-                replace(StrictJson.read(configured.getBytes(StandardCharsets.UTF_8), PlanBody.class));
-            } catch (ProblemException wrong) {
-                throw StartRefused.faultPlan("is not understood: " + wrong.getMessage());
-            }
-        }
     }
 
     /** {@code over} is released when the plan is replaced, which ends its delays. */
@@ -79,7 +66,7 @@ class FaultPlan {
         long seed = Objects.requireNonNullElseGet(
                 body.seed, () -> ThreadLocalRandom.current().nextLong(1_000_000));
         List<Fault> faults = IntStream.range(0, body.faults.size())
-                .mapToObj(i -> new FaultParser(body.faults.get(i), "faults[" + i + "]").read(seed * MAX_FAULTS + i))
+                .mapToObj(i -> new FaultParser(body.faults.get(i), "faults[" + i + "]").parse(seed * MAX_FAULTS + i))
                 .toList();
         Plan before = now;
         now = new Plan(seed, faults, new CountDownLatch(1));
@@ -94,13 +81,13 @@ class FaultPlan {
         return new Shown(
                 plan.seed(),
                 plan.faults().stream()
-                        .map(fault -> new ShownFault(fault.written(), fault.struck()))
+                        .map(fault -> new ShownFault(fault.body, fault.injected()))
                         .toList());
     }
 
     /** The faults to inject now, in the plan's order. They are counted lazily, because an earlier one may end the request. */
     Stream<Fault> toInject(Moment moment, Target target) {
-        return now.faults().stream().filter(fault -> fault.moment() == moment).filter(fault -> fault.applies(target));
+        return now.faults().stream().filter(fault -> fault.moment == moment).filter(fault -> fault.applies(target));
     }
 
     /** Waits for the fault's duration, or until its plan is replaced. No lock or database connection is held meanwhile. */

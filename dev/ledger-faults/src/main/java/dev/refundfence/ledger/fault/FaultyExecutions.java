@@ -47,10 +47,10 @@ class FaultyExecutions implements Function<Order, Execution> {
     }
 
     private void inject(Fault fault) {
-        switch (fault.kind()) {
+        switch (fault.kind) {
             case DELAY_BEFORE -> plan.pause(fault);
-            case ANSWER_429 -> throw InjectedResponse.tooMany(fault.retryAfterSeconds());
-            default -> throw new IllegalStateException("not a request fault: " + fault.kind());
+            case ANSWER_429 -> throw InjectedResponse.tooManyRequests();
+            default -> throw new IllegalStateException("not a request fault: " + fault.kind);
         }
     }
 
@@ -58,14 +58,14 @@ class FaultyExecutions implements Function<Order, Execution> {
     private Optional<Fault> prepare(String key, Target target) {
         List<Fault> struck = plan.toInject(Moment.EXECUTION, target).toList();
         for (Fault fault : struck) {
-            switch (fault.kind()) {
-                case HIDE -> plan.hide(key, fault.written().ms);
+            switch (fault.kind) {
+                case HIDE -> plan.hide(key, fault.body.ms());
                 case PEND -> {}
-                case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER -> webhooks.choose(key, fault.kind());
-                default -> throw new IllegalStateException("not an execution fault: " + fault.kind());
+                case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER -> webhooks.choose(key, fault.kind);
+                default -> throw new IllegalStateException("not an execution fault: " + fault.kind);
             }
         }
-        return struck.stream().filter(fault -> fault.kind() == FaultKind.PEND).findFirst();
+        return struck.stream().filter(fault -> fault.kind == FaultKind.PEND).findFirst();
     }
 
     /**

@@ -80,14 +80,14 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         Optional<Fault> ends = refund.pending()
                 .filter(pending -> answer.status() == Status.PENDING)
                 // Without a duration it stays pending until POST /ledger/_faults/turns ends it.
-                .filter(pending -> pending.written().ms != null);
+                .filter(pending -> pending.body.ms() != null);
         ends.ifPresent(pending ->
                 later.after(pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
         plan.toInject(Moment.EXECUTED, target).forEach(fault -> {
-            switch (fault.kind()) {
+            switch (fault.kind) {
                 case RETURN -> later.after(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
-                case FORGET_KEY -> forgotten.forget(refund.refund(), fault.written().ms);
-                default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind());
+                case FORGET_KEY -> forgotten.forget(refund.refund(), fault.body.ms());
+                default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind);
             }
         });
     }
@@ -118,13 +118,13 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
 
     private void inject(Moment moment, Target target, HttpServletRequest request) {
         plan.toInject(moment, target).forEach(fault -> {
-            switch (fault.kind()) {
+            switch (fault.kind) {
                 case CUT_REPLY -> ((Runnable) request.getAttribute(CuttableConnections.CUT)).run();
                 case DELAY_AFTER -> plan.pause(fault);
-                case ANSWER_429 -> throw InjectedResponse.tooMany(fault.retryAfterSeconds());
+                case ANSWER_429 -> throw InjectedResponse.tooManyRequests();
                 case ANSWER_500 -> throw InjectedResponse.internalError();
                 case ANSWER_502 -> throw InjectedResponse.badGateway();
-                default -> throw new IllegalStateException("not a reply fault: " + fault.kind());
+                default -> throw new IllegalStateException("not a reply fault: " + fault.kind);
             }
         });
     }

@@ -25,10 +25,9 @@ final class InjectedResponse extends RuntimeException {
         this.answer = answer;
     }
 
-    /** A 429 response with {@code Retry-After}. */
-    static InjectedResponse tooMany(long retryAfterSeconds) {
+    static InjectedResponse tooManyRequests() {
         return new InjectedResponse(ResponseEntity.status(HttpStatus.TOO_MANY_REQUESTS)
-                .header(HttpHeaders.RETRY_AFTER, Long.toString(retryAfterSeconds))
+                .header(HttpHeaders.RETRY_AFTER, "1")
                 .contentType(MediaType.APPLICATION_PROBLEM_JSON)
                 .body(problem(HttpStatus.TOO_MANY_REQUESTS, "rate_limited")));
     }
@@ -51,10 +50,6 @@ final class InjectedResponse extends RuntimeException {
                 + "\"}";
     }
 
-    ResponseEntity<String> answer() {
-        return answer;
-    }
-
     /** Sends the injected response. It runs before the ledger's own handler, which would treat the exception as unexpected. */
     @RestControllerAdvice
     @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -63,7 +58,7 @@ final class InjectedResponse extends RuntimeException {
 
         @ExceptionHandler
         ResponseEntity<String> answer(InjectedResponse fault) {
-            return fault.answer();
+            return fault.answer;
         }
     }
 }

@@ -6,10 +6,8 @@ import dev.refundfence.services.DatabaseServer;
 /** A ledger in the profile {@code dev} that tests share. A plan holds for every client, so each test sets its own first. */
 final class DevLedger {
 
-    static final TestLedger RUNNING = TestLedger.start(
-            DatabaseServer.shared().freshSchema(),
-            "--spring.profiles.active=dev",
-            "--ledger.faults.plan={\"faults\":[]}");
+    static final TestLedger RUNNING =
+            TestLedger.start(DatabaseServer.shared().freshSchema(), "--spring.profiles.active=dev");
 
     private DevLedger() {}
 }

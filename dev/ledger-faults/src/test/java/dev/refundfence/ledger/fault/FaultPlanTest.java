@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.StartRefused;
 import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import dev.refundfence.ledger.fault.FaultPlan.PlanBody;
@@ -40,7 +39,6 @@ class FaultPlanTest {
             {'do':'hide','on':'look_up','every':1}               | the field faults[0].on must be left out: hide
             {'do':'answer_500','on':'tuesdays','every':1}        | the field faults[0].on must be refund
             {'do':'answer_500','on':'look_up','every':1}         | the field faults[0].every must be left out
-            {'do':'answer_429','every':1,'retry_after_s':99999}  | the field faults[0].retry_after_s must be 0 to 3600
             {'do':'wrong_amount','every':1,'by_minor':'1'}       | the field faults.[0].by_minor is missing or must be
             {'do':'answer_500','evry':1}                         | the field faults.[0].evry is not known
             """)
@@ -56,21 +54,6 @@ class FaultPlanTest {
         String many = "{'do':'answer_500','every':1},".repeat(101);
         assertThatThrownBy(() -> plan("{'faults':[" + many.substring(0, many.length() - 1) + "]}"))
                 .hasMessageContaining("at most 100");
-    }
-
-    @Test
-    void configured_plan_that_is_not_understood_refuses_the_start() {
-        assertThatThrownBy(() -> configured("{\"faults\":[{}]}"))
-                .isInstanceOf(StartRefused.class)
-                .hasMessageContaining("ledger.faults.plan is not understood")
-                .hasMessageContaining("faults[0].do");
-    }
-
-    @Test
-    void configured_plan_holds_from_the_start() {
-        FaultPlan plan = configured("{\"seed\":3,\"faults\":[{\"do\":\"answer_500\",\"every\":1}]}");
-        assertThat(plan.shown().seed()).isEqualTo(3);
-        assertThat(plan.shown().faults()).hasSize(1);
     }
 
     @Test
@@ -113,12 +96,8 @@ class FaultPlanTest {
         return plan.toInject(Moment.REPLY, asked).findAny().isPresent();
     }
 
-    private static FaultPlan configured(String plan) {
-        return new FaultPlan(plan, Clock.systemUTC());
-    }
-
     private static FaultPlan plan(String json) {
-        FaultPlan plan = configured("");
+        FaultPlan plan = new FaultPlan(Clock.systemUTC());
         plan.replace(StrictJson.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), PlanBody.class));
         return plan;
     }

@@ -70,10 +70,10 @@ class FaultyRepliesTest {
 
     @Test
     void answer_429_says_when_to_come_again_and_executes_nothing() {
-        client.plan("{'do':'answer_429','for_key':'refund-1','times':1,'retry_after_s':3}");
+        client.plan("{'do':'answer_429','for_key':'refund-1','times':1}");
         Reply reply = client.refund("refund-1");
         assertThat(reply.status()).isEqualTo(429);
-        assertThat(reply.raw().headers().firstValue("Retry-After")).contains("3");
+        assertThat(reply.raw().headers().firstValue("Retry-After")).contains("1");
         assertThat(client.lookUp("refund-1").status()).isEqualTo(404);
         assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
     }
