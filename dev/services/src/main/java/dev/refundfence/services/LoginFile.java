@@ -24,14 +24,14 @@ public final class LoginFile {
     static void save(Path folder, StackSettings settings) {
         Properties logins = new Properties();
         logins.setProperty(
-                "client." + settings.client().scope(), settings.client().secret());
-        Stream.of(settings.operators().first(), settings.operators().second())
+                "client." + settings.client.scope(), settings.client.secret());
+        Stream.of(settings.operators.first(), settings.operators.second())
                 .forEach(operator -> logins.setProperty("operator." + operator.name(), operator.secret()));
-        logins.setProperty("ledger.secret", settings.ledgerSecret());
-        logins.setProperty("database.url", settings.applicationSchema().url());
-        logins.setProperty("database.user", settings.applicationSchema().user());
-        logins.setProperty("database.password", settings.applicationSchema().password());
-        logins.putAll(LedgerCommand.environment(settings.ledgerSchema()));
+        logins.setProperty("ledger.secret", settings.ledgerSecret);
+        logins.setProperty("database.url", settings.applicationSchema.url());
+        logins.setProperty("database.user", settings.applicationSchema.user());
+        logins.setProperty("database.password", settings.applicationSchema.password());
+        logins.putAll(LedgerCommand.environment(settings.ledgerSchema));
         try (Writer out = Files.newBufferedWriter(createPrivate(of(folder)))) {
             logins.store(out, null);
         } catch (IOException e) {

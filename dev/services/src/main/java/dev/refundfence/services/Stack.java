@@ -22,6 +22,7 @@ public final class Stack implements AutoCloseable {
     private final Progress progress;
     private final StackPlan plan;
     private final StackSettings settings;
+    private final Map<String, String> applicationVariables;
     private final TemporalServer temporal;
     private final DatabaseServer database;
     private final Instance ledger;
@@ -33,8 +34,9 @@ public final class Stack implements AutoCloseable {
         this.plan = plan;
         this.database = database;
         this.temporal = temporal;
-        this.settings = StackSettings.of(plan, database, temporal);
-        this.ledger = new Instance(progress, settings.ledger());
+        this.settings = new StackSettings(plan, database.createSchema("refunds"), database.createSchema("ledger"));
+        this.applicationVariables = settings.applicationEnvironment(temporal);
+        this.ledger = new Instance(progress, settings.ledgerRecipe());
     }
 
     /**
@@ -130,14 +132,14 @@ public final class Stack implements AutoCloseable {
     /** The first instance of the application as a process. It receives the ledger's webhooks. */
     public synchronized Instance application() {
         if (application == null) {
-            application = new Instance(progress, settings.applicationRecipe(plan));
+            application = new Instance(progress, settings.applicationRecipe(applicationVariables));
         }
         return application;
     }
 
     /** The environment variables that connect the first instance of the application to this stack. They hold its secrets. */
     public Map<String, String> applicationVariables() {
-        return settings.application();
+        return applicationVariables;
     }
 
     /** Adds an instance of the application on free ports, with the same database, Temporal and ledger. It is not started. */
@@ -149,7 +151,7 @@ public final class Stack implements AutoCloseable {
     public synchronized Instance addApplication(Map<String, String> changed) {
         // The first instance is number 1.
         Instance another = new Instance(
-                progress, settings.applicationRecipe(plan).another("application-" + (others.size() + 2), changed));
+                progress, settings.applicationRecipe(applicationVariables).another("application-" + (others.size() + 2), changed));
         others.add(another);
         return another;
     }
@@ -170,17 +172,17 @@ public final class Stack implements AutoCloseable {
 
     /** The signing secret of the ledger's only client, {@code refunds}. */
     public String ledgerSecret() {
-        return settings.ledgerSecret();
+        return settings.ledgerSecret;
     }
 
     /** The logins for the review API. */
     public StackOperators operators() {
-        return settings.operators();
+        return settings.operators;
     }
 
     /** The caller that may request refunds over HTTP. */
     public StackClient client() {
-        return settings.client();
+        return settings.client;
     }
 
     public DatabaseServer database() {
@@ -192,11 +194,11 @@ public final class Stack implements AutoCloseable {
     }
 
     public SchemaAccess applicationSchema() {
-        return settings.applicationSchema();
+        return settings.applicationSchema;
     }
 
     public SchemaAccess ledgerSchema() {
-        return settings.ledgerSchema();
+        return settings.ledgerSchema;
     }
 
     /** The addresses to show to the user, by name, in printing order. */

@@ -1,7 +1,6 @@
 package dev.refundfence.services;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -10,106 +9,85 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The environment variables that connect the stack's services. docker-compose.yml sets the same ones.
- *
- * @param applicationSchema the application's tables
- * @param ledgerSchema the ledger's tables
- * @param application the environment variables of the application
- * @param ledger how to run the ledger
- * @param ledgerSecret the signing secret of the ledger's client
- * @param operators the logins for the review API
- * @param client the caller that may request refunds over HTTP
+ * The secrets and environment variables that connect the stack's services. docker-compose.yml sets the same variables.
+ * Each start generates new secrets, which works because the stack starts both sides of every connection.
  */
-record StackSettings(
-        SchemaAccess applicationSchema,
-        SchemaAccess ledgerSchema,
-        Map<String, String> application,
-        Instance.Recipe ledger,
-        String ledgerSecret,
-        StackOperators operators,
-        StackClient client) {
+final class StackSettings {
 
-    // 64 letters are far more than the 32 bytes that a secret has at least.
+    // A signing secret needs at least 32 bytes.
     private static final int SECRET_LETTERS = 64;
     private static final int WEBHOOK_SECRET_LETTERS = 48;
-
     private static final Map<String, String> LOOPBACK =
             Map.of("SERVER_ADDRESS", "127.0.0.1", "MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
 
-    /** The addresses and secrets that the application needs for the other services. */
-    record Peers(
-            String temporalAddress, String namespace, String ledgerSecret, String webhookSecret, StackClient client) {}
+    final SchemaAccess applicationSchema;
+    final SchemaAccess ledgerSchema;
+    final StackClient client = StackClient.fresh();
+    final StackOperators operators = StackOperators.fresh();
 
-    static StackSettings of(StackPlan plan, DatabaseServer database, TemporalServer temporal) {
-        SchemaAccess refunds = database.createSchema("refunds");
-        SchemaAccess books = database.createSchema("ledger");
-        // New secrets at each start. They need not be stored, because the stack starts both sides.
-        Peers peers = new Peers(
-                temporal.address(),
-                temporal.namespace(),
-                Randoms.letters(SECRET_LETTERS),
-                webhookSecret(),
-                StackClient.fresh());
-        StackOperators operators = StackOperators.fresh();
-        Map<String, String> environment = new HashMap<>(applicationVariables(plan, refunds, peers));
-        environment.putAll(operators.variables());
-        environment.put(
-                "REFUNDS_CLIENTS_" + StackClient.SCOPE.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
-                peers.client().bearerKeyHash());
-        temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
-        // The application runs from a copy of its jar, which has no such folder beside it.
-        Path plugins = Folders.home().resolve("src/target/plugins");
-        environment.put("REFUNDS_PLUGINS", "" + plugins);
-        environment.putAll(LOOPBACK);
-        environment.putAll(plan.settings());
-        return new StackSettings(
-                refunds,
-                books,
-                Map.copyOf(environment),
-                ledger(plan, books, peers),
-                peers.ledgerSecret(),
-                operators,
-                peers.client());
+    /** The secret with which the application signs its requests to the ledger. */
+    final String ledgerSecret = Randoms.letters(SECRET_LETTERS);
+
+    private final String webhookSecret = newWebhookSecret();
+    private final StackPlan plan;
+
+    StackSettings(StackPlan plan, SchemaAccess applicationSchema, SchemaAccess ledgerSchema) {
+        this.plan = plan;
+        this.applicationSchema = applicationSchema;
+        this.ledgerSchema = ledgerSchema;
     }
 
-    private static String webhookSecret() {
+    private static String newWebhookSecret() {
         byte[] letters = Randoms.letters(WEBHOOK_SECRET_LETTERS).getBytes(StandardCharsets.US_ASCII);
         return "whsec_" + Base64.getEncoder().encodeToString(letters);
     }
 
+    /** All of the application's environment variables. Call it once, because it generates the desk's session key. */
+    Map<String, String> applicationEnvironment(TemporalServer temporal) {
+        Map<String, String> environment = new HashMap<>(applicationVariables(temporal.address()));
+        environment.putAll(operators.variables());
+        environment.put(
+                "REFUNDS_CLIENTS_" + StackClient.SCOPE.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
+                client.bearerKeyHash());
+        temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
+        // The application looks for plugins beside its jar, but it runs from a copy of that jar.
+        environment.put("REFUNDS_PLUGINS", "" + Folders.home().resolve("src/target/plugins"));
+        environment.putAll(LOOPBACK);
+        environment.putAll(plan.settings());
+        return Map.copyOf(environment);
+    }
+
     /** How to run the application as a process. It needs the packaged jar, unless the plan names another program. */
-    Instance.Recipe applicationRecipe(StackPlan plan) {
+    Instance.Recipe applicationRecipe(Map<String, String> environment) {
         List<String> program = plan.program().isEmpty()
                 ? List.of("-jar", "" + Jars.unpack(Jars.application(), plan.folder()))
                 : plan.program();
         return new Instance.Recipe(
                 "application",
                 Stream.concat(program.stream(), Stream.of("serve")).toList(),
-                application,
+                environment,
                 plan.port(StackPort.APPLICATION),
                 plan.port(StackPort.APPLICATION_MANAGEMENT),
                 plan.folder().resolve("application.log"));
     }
 
-    static Map<String, String> applicationVariables(StackPlan plan, SchemaAccess schema, Peers peers) {
+    Map<String, String> applicationVariables(String temporalAddress) {
         return Map.ofEntries(
-                Map.entry("REFUNDS_DB_URL", schema.url()),
-                Map.entry("REFUNDS_DB_USER", schema.user()),
-                Map.entry("REFUNDS_DB_PASSWORD", schema.password()),
-                Map.entry("TEMPORAL_ADDRESS", peers.temporalAddress()),
-                Map.entry("TEMPORAL_NAMESPACE", peers.namespace()),
+                Map.entry("REFUNDS_DB_URL", applicationSchema.url()),
+                Map.entry("REFUNDS_DB_USER", applicationSchema.user()),
+                Map.entry("REFUNDS_DB_PASSWORD", applicationSchema.password()),
+                Map.entry("TEMPORAL_ADDRESS", temporalAddress),
+                Map.entry("TEMPORAL_NAMESPACE", TemporalServer.NAMESPACE),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_BASE_URL", "http://127.0.0.1:" + plan.port(StackPort.LEDGER)),
-                Map.entry("REFUNDS_PROVIDERS_LEDGER_SECRET", peers.ledgerSecret()),
-                Map.entry("REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0", peers.webhookSecret()),
-                Map.entry(
-                        "REFUNDS_CLIENTS_" + peers.client().scope().toUpperCase(Locale.ROOT) + "_SECRETS_0",
-                        peers.client().secret()),
+                Map.entry("REFUNDS_PROVIDERS_LEDGER_SECRET", ledgerSecret),
+                Map.entry("REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0", webhookSecret),
+                Map.entry("REFUNDS_CLIENTS_" + client.scope().toUpperCase(Locale.ROOT) + "_SECRETS_0", client.secret()),
                 Map.entry("SERVER_PORT", "" + plan.port(StackPort.APPLICATION)),
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }
 
-    private static Instance.Recipe ledger(StackPlan plan, SchemaAccess schema, Peers peers) {
-        Map<String, String> environment = ledgerVariables(plan, schema, peers);
+    Instance.Recipe ledgerRecipe() {
+        Map<String, String> environment = ledgerVariables();
         environment.putAll(LOOPBACK);
         // Enables fault injection.
         environment.put("SPRING_PROFILES_ACTIVE", "dev");
@@ -125,21 +103,15 @@ record StackSettings(
     }
 
     /** The ledger migrates its own schema with its only user. */
-    static Map<String, String> ledgerVariables(StackPlan plan, SchemaAccess schema, Peers peers) {
-        Map<String, String> variables = new HashMap<>(LedgerCommand.environment(schema));
-        variables.put("LEDGER_CLIENTS_REFUNDS_SECRETS_0", peers.ledgerSecret());
+    Map<String, String> ledgerVariables() {
+        Map<String, String> variables = new HashMap<>(LedgerCommand.environment(ledgerSchema));
+        variables.put("LEDGER_CLIENTS_REFUNDS_SECRETS_0", ledgerSecret);
         variables.put(
                 "LEDGER_CLIENTS_REFUNDS_WEBHOOK_URL",
                 "http://127.0.0.1:" + plan.port(StackPort.APPLICATION) + "/webhooks/ledger");
-        variables.put("LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET", peers.webhookSecret());
+        variables.put("LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET", webhookSecret);
         variables.put("SERVER_PORT", "" + plan.port(StackPort.LEDGER));
         variables.put("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.LEDGER_MANAGEMENT));
         return variables;
-    }
-
-    /** Without the secret, and without the variables, which hold passwords. */
-    @Override
-    public String toString() {
-        return "StackSettings[" + applicationSchema + ", " + ledgerSchema + "]";
     }
 }

@@ -82,15 +82,15 @@ class ComposeTest {
     @Test
     void services_get_the_variables_that_a_stack_sets() {
         StackPlan plan = new StackPlan(Path.of("f"), Map.of(), TemporalPlace.Keeping.FILE_WITH_UI, Map.of());
-        StackSettings.Peers peers = new StackSettings.Peers("t", "n", "s", "w", StackClient.fresh());
+        StackSettings settings = new StackSettings(plan, SCHEMA, SCHEMA);
         Set<String> application = new TreeSet<>(
-                StackSettings.applicationVariables(plan, SCHEMA, peers).keySet());
+                settings.applicationVariables("t").keySet());
         application.addAll(StackOperators.fresh().variables().keySet());
         application.addAll(StackPlan.kept(Path.of("f")).settings().keySet());
         application.add("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP");
         assertThat(variables("application")).isEqualTo(application);
         assertThat(variables("ledger"))
-                .isEqualTo(StackSettings.ledgerVariables(plan, SCHEMA, peers).keySet());
+                .isEqualTo(settings.ledgerVariables().keySet());
     }
 
     @Test
