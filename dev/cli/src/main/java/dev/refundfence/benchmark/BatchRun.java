@@ -7,11 +7,9 @@ import dev.refundfence.services.Progress;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,9 +40,7 @@ final class BatchRun {
     }
 
     private final BatchCommand options;
-    private final long started = System.nanoTime();
-    private final Progress progress =
-            line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(started), line);
+    private final Progress progress;
     private final CountedStripe stripe = new CountedStripe();
     private final AtomicInteger numbers = new AtomicInteger();
     private final Servers servers;
@@ -54,12 +50,12 @@ final class BatchRun {
 
     BatchRun(BatchCommand options) throws IOException, SQLException {
         this.options = options;
-        progress.say("starting; logs in " + Servers.LOGS);
-        servers = new Servers(progress, Duration.ofMillis(options.bench.databaseDelay));
+        servers = new Servers(options.bench);
+        progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.limit);
         // The default of 200 would slow the single requests down.
         settings.put("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "10000");
-        product = new Contender(Design.PRODUCT, servers, options.bench, settings, progress);
+        product = new Contender(Design.PRODUCT, servers, settings);
         product.worker.awaitReady();
         batches = new HttpRefundClient(URI.create(product.worker.url()), Http.SCOPE, servers.secret).batches();
     }
@@ -150,15 +146,7 @@ final class BatchRun {
                 {"amount_minor":%s,"currency":"EUR","bulk":%s,\
                 "payment":{"provider":"stripe","provider_payment_id":"%s","captured_minor":%s,"currency":"EUR"}}\
                 """.formatted(AMOUNT_MINOR, bulk, payment, Database.CAPTURED);
-        Wait.until(payment + " is accepted", 50, () -> {
-            HttpResponse<String> answer =
-                    servers.http.sendSigned("POST", product.worker.url() + "/v1/refunds", payment, json);
-            return switch (answer.statusCode()) {
-                case 200, 201 -> true;
-                case 429, 503 -> false;
-                default -> throw new IOException(payment + " got " + answer.statusCode() + " " + answer.body());
-            };
-        });
+        servers.http.requestRefund(product.worker::url, payment, json, 50);
         return payment;
     }
 
@@ -212,7 +200,7 @@ final class BatchRun {
         };
     }
 
-    private void print(List<Row> singles, Row preview, Row accepted, long people) throws SQLException {
+    private void print(List<Row> singles, Row preview, Row accepted, long people) {
         System.out.print(
                 "\n" + servers.machine() + options.bench.conditions() + "Stripe's limit: " + options.limit + """
                  calls a second. The waits are those of one more refund a second, until it reaches Stripe.

@@ -8,7 +8,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
@@ -50,15 +49,6 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of full load, for each contender and round.")
     int seconds = 8;
 
-    @Option(names = "--clients", paramLabel = "N", description = "The backlog: refunds asked for and not yet paid.")
-    int clients = 32;
-
-    @Option(names = "--samples", paramLabel = "N", description = "Of latency, for each contender and round.")
-    int samples = 17;
-
-    @Option(names = "--in-flight", paramLabel = "N", description = "Calls in flight at the kill.")
-    int inFlight = 32;
-
     @Option(
             names = "--default-compilers",
             scope = ScopeType.INHERIT,
@@ -77,13 +67,6 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "MS",
             description = "Added to each round trip to the database.")
     int databaseDelay;
-
-    @Option(
-            names = "--jvm",
-            scope = ScopeType.INHERIT,
-            paramLabel = "OPTION",
-            description = "One more JVM option for every contender.")
-    List<String> jvm = new ArrayList<>();
 
     @Option(
             names = "--product-jvm",
@@ -108,8 +91,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (Math.min(warmUp, databaseDelay) < 0
-                || IntStream.of(rounds, seconds, clients, samples, inFlight).anyMatch(size -> size < 1)) {
+        if (Math.min(warmUp, databaseDelay) < 0 || Math.min(rounds, seconds) < 1) {
             throw new IllegalArgumentException(
                     "--warm-up and --database-delay must be at least 0, and every other number at least 1");
         }
@@ -125,7 +107,6 @@ public final class BenchCommand implements Callable<Integer> {
         return (defaultCompilers ? "The JVM's default compilers.\n" : "")
                 + (productionServer ? "Temporal's production server on MySQL.\n" : "")
                 + (databaseDelay > 0 ? databaseDelay + " ms more for each round trip to the database.\n" : "")
-                + listed("JVM options", jvm)
                 + listed("JVM options of the product", productJvm);
     }
 

@@ -3,7 +3,6 @@ package dev.refundfence.benchmark;
 import dev.refundfence.benchmark.BenchCommand.Leg;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -24,28 +23,34 @@ final class Benchmark {
 
     private static final int HISTORIES = 10;
 
-    private final long started = System.nanoTime();
+    /** Each client keeps one refund open, so this is also the size of the backlog. */
+    private static final int CLIENTS = 32;
+
+    /** For each contender and round. */
+    private static final int LATENCY_SAMPLES = 17;
+
+    private static final int IN_FLIGHT_AT_KILL = 32;
+
     private final BenchCommand options;
     private final Servers servers;
     private final List<Load> loads = new ArrayList<>();
 
     Benchmark(BenchCommand options) throws IOException, SQLException {
         this.options = options;
-        say("starting " + options.only + "; logs in " + Servers.LOGS);
-        this.servers = new Servers(this::say, Duration.ofMillis(options.databaseDelay));
+        this.servers = new Servers(options);
     }
 
     Report run() throws Exception {
         List<Design> designs = options.only.stream().sorted().toList();
         for (Design design : designs) {
-            loads.add(new Load(new Contender(design, servers, options, settings(), this::say), servers));
+            loads.add(new Load(new Contender(design, servers, settings()), servers));
         }
         for (Load load : loads) {
             load.contender.worker.awaitReady();
         }
         Report report = new Report(designs, conditions(warmUp()));
         for (int round = 0; round < options.rounds; round++) {
-            say("round " + (round + 1) + " of " + options.rounds);
+            servers.progress.say("round " + (round + 1) + " of " + options.rounds);
             for (int turn = 0; turn < loads.size(); turn++) {
                 // Backwards, so that what the product leaves running does not slow the workflow it is compared with.
                 takeTurn(loads.get(Math.floorMod(round - turn, loads.size())), report);
@@ -88,7 +93,7 @@ final class Benchmark {
     /** Returns the number of refunds per contender. It is the same for all, because the JIT compiler counts invocations. */
     private int warmUp() throws Exception {
         long began = System.nanoTime();
-        int batch = 2 * options.clients;
+        int batch = 2 * CLIENTS;
         // A single refund loads the classes first. Many at once would hold every connection meanwhile, and be
         // rejected.
         for (Load load : loads) {
@@ -97,9 +102,9 @@ final class Benchmark {
         }
         int done = 1;
         while (Wait.secondsSince(began) < options.warmUp) {
-            say("warming up for " + options.warmUp + " s: " + done + " refunds each");
+            servers.progress.say("warming up for " + options.warmUp + " s: " + done + " refunds each");
             for (Load load : loads) {
-                load.keepBusy(load.prepare(batch), options.clients, Long.MAX_VALUE);
+                load.keepBusy(load.prepare(batch), CLIENTS, Long.MAX_VALUE);
             }
             done += batch;
         }
@@ -114,8 +119,8 @@ final class Benchmark {
             report.add(load.design, throughput(load));
         }
         if (!options.skip.contains(Leg.LATENCY)) {
-            load.sampleLatency(options.samples);
-            say("  " + load.design + ": p50 so far " + Figure.P50.format(load.latencies.median()) + " ms");
+            load.sampleLatency(LATENCY_SAMPLES);
+            servers.progress.say("  " + load.design + ": p50 so far " + Figure.P50.format(load.latencies.median()) + " ms");
         }
     }
 
@@ -125,7 +130,7 @@ final class Benchmark {
         Map<Figure, Double> before = counters(load.contender);
         double othersBefore = cpuOf(other -> other.design != load.design);
         long began = System.nanoTime();
-        List<String> done = load.keepBusy(keys, options.clients, options.seconds);
+        List<String> done = load.keepBusy(keys, CLIENTS, options.seconds);
         load.awaitFinished();
         double seconds = Wait.secondsSince(began);
         double othersMillis = cpuOf(other -> other.design != load.design) - othersBefore;
@@ -138,12 +143,12 @@ final class Benchmark {
         figures.put(Figure.REFUNDS, (double) done.size());
         figures.put(Figure.OTHERS_CPU, 100 * othersMillis / (1000 * seconds));
         load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, HISTORIES)));
-        say(String.format(
+        servers.progress.say(String.format(
                 Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
         return figures;
     }
 
-    private Map<Figure, Double> counters(Contender contender) throws IOException, SQLException {
+    private Map<Figure, Double> counters(Contender contender) throws IOException {
         double worker = contender.workerCpu();
         double database = Cpu.of(servers.mysqlProcess);
         double temporal = contender.temporalCpu();
@@ -187,26 +192,22 @@ final class Benchmark {
     /** They recover side by side: that is mostly waiting for time-outs, and is not timed. */
     private void crash(Report report) throws Exception {
         for (Load load : loads) {
-            load.killDuring(options.inFlight);
-            say(load.design + ": killed with " + options.inFlight + " calls in flight");
+            load.killDuring(IN_FLIGHT_AT_KILL);
+            servers.progress.say(load.design + ": killed with " + IN_FLIGHT_AT_KILL + " calls in flight");
         }
-        say("restarting, and waiting for time-outs and leases");
+        servers.progress.say("restarting, and waiting for time-outs and leases");
         loads.forEach(load -> load.contender.worker.launch());
         for (Load load : loads) {
-            report.add(load.design, load.awaitRecovery(options.inFlight));
-            say(load.design + ": every refund has succeeded");
+            report.add(load.design, load.awaitRecovery(IN_FLIGHT_AT_KILL));
+            servers.progress.say(load.design + ": every refund has succeeded");
         }
     }
 
-    private String conditions(int warmUpRefunds) throws SQLException {
+    private String conditions(int warmUpRefunds) {
         return servers.machine()
                 + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of " + options.seconds
                 + " s with "
-                + options.clients + " clients. Latency: " + options.rounds * options.samples + " samples each.\n"
+                + CLIENTS + " clients. Latency: " + options.rounds * LATENCY_SAMPLES + " samples each.\n"
                 + BenchCommand.listed("Skipped", options.skip) + options.conditions();
-    }
-
-    private void say(String line) {
-        System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(started), line);
     }
 }

@@ -36,7 +36,7 @@ final class Contender {
     /** The first instance. */
     final Instance worker;
 
-    private final Servers servers;
+    private final Http http;
     private final Progress progress;
     private final List<String> line = new ArrayList<>(JVM);
     private final Map<String, String> environment = new HashMap<>();
@@ -47,15 +47,15 @@ final class Contender {
      * @param settings the product's environment variables (docs/reference/settings.md) for its provider and its callers. The other
      *     designs read the addresses from the same names.
      */
-    Contender(Design design, Servers servers, BenchCommand options, Map<String, String> settings, Progress progress) {
+    Contender(Design design, Servers servers, Map<String, String> settings) {
         this.design = design;
-        this.servers = servers;
-        this.progress = progress;
+        http = servers.http;
+        progress = servers.progress;
+        BenchCommand options = servers.options;
         temporal = design == Design.BARE
                 ? Optional.empty()
                 : Optional.of(new Temporal(progress, Servers.LOGS.resolve("" + design), options.productionServer));
         line.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER);
-        line.addAll(options.jvm);
         if (design == Design.PRODUCT) {
             line.addAll(options.productJvm);
             line.addAll(List.of("-jar", "" + Jars.unpack(options.productJar, servers.folder), "serve"));
@@ -92,7 +92,7 @@ final class Contender {
     /** Returns when the refund is accepted. Its key is also the id of its payment. */
     void request(String key) throws IOException, InterruptedException {
         String order = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
-        servers.http.post(worker.url() + "/v1/refunds", key, order);
+        http.post(worker.url() + "/v1/refunds", key, order);
     }
 
     double workerCpu() {

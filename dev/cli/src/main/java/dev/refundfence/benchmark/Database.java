@@ -3,15 +3,13 @@ package dev.refundfence.benchmark;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.refundfence.benchmark.Baseline.Refund;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The benchmark's own connection. Every contender has the tables payments and refund_jobs. Thread-safe. */
 final class Database {
@@ -21,26 +19,25 @@ final class Database {
     static final String AT_STRIPE = "'stripe', 'acct_1/test', '#'";
     static final long CAPTURED = 5000;
 
-    private final Connection connection;
+    private final JdbcTemplate jdbc;
 
     Database(Connection connection) {
-        this.connection = connection;
+        jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
     }
 
     /** Payments of 50.00 EUR. Written directly, because registering payments is not what is measured. */
-    synchronized void addPayments(Design design, String scope, String atProvider, List<String> ids)
-            throws SQLException {
+    synchronized void addPayments(Design design, String scope, String atProvider, List<String> ids) {
         String row = "('" + scope + "', '#', " + atProvider + ", 'EUR', " + CAPTURED + ", NOW(6))";
-        execute("INSERT INTO `" + design + "`.payments (scope, payment_id, provider, provider_account,"
+        jdbc.execute("INSERT INTO `" + design + "`.payments (scope, payment_id, provider, provider_account,"
                 + " provider_payment_id, currency, captured_minor, created_at) VALUES "
                 + ids.stream().map(id -> row.replace("#", id)).collect(Collectors.joining(",")));
     }
 
     /** Keeps the product's row of this refund for {@link #addCopies}. Throws unless the refund still waits for its first claim. */
-    synchronized void keepAsTemplate(String key) throws SQLException {
+    synchronized void keepAsTemplate(String key) {
         // At this level, reading a row for a copy does not lock it.
-        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-        execute("CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + byKey(key));
+        jdbc.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
+        jdbc.execute("CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + byKey(key));
         if (number("SELECT COUNT(*) FROM product.template WHERE attempt = 0") != 1) {
             throw new IllegalStateException(key + " did not wait, so it cannot be copied; lower --limit");
         }
@@ -50,7 +47,7 @@ final class Database {
      * Stores these refunds as copies of the template and reserves their amounts, in one transaction. No other refund may be waiting.
      * The copies have no history and no event of their acceptance.
      */
-    synchronized void addCopies(List<Refund> refunds) throws SQLException, JsonProcessingException {
+    synchronized void addCopies(List<Refund> refunds) throws JsonProcessingException {
         Map<String, String> values = new LinkedHashMap<>();
         for (String column : column("SELECT column_name FROM information_schema.columns WHERE table_schema = 'product'"
                 + " AND table_name = 'refund_jobs' AND extra NOT REGEXP 'auto_increment|(VIRTUAL|STORED) GENERATED'")) {
@@ -66,21 +63,18 @@ final class Database {
                     place FOR ORDINALITY, operation_key VARCHAR(128) PATH '$.key',
                     payment_id VARCHAR(128) PATH '$.payment', amount_minor BIGINT PATH '$.amountMinor')) AS copy
                 ORDER BY copy.place""";
-        execute("START TRANSACTION");
-        try (PreparedStatement statement = connection.prepareStatement(insert)) {
-            statement.setString(1, Http.JSON.writeValueAsString(refunds));
-            statement.execute();
-        }
-        execute("UPDATE product.payments JOIN product.refund_jobs USING (scope, payment_id)"
+        jdbc.execute("START TRANSACTION");
+        jdbc.update(insert, Http.JSON.writeValueAsString(refunds));
+        jdbc.execute("UPDATE product.payments JOIN product.refund_jobs USING (scope, payment_id)"
                 + " SET reserved_minor = reserved_minor + amount_minor WHERE state = 'ready'");
-        execute("COMMIT");
+        jdbc.execute("COMMIT");
     }
 
-    long succeeded(Design design) throws SQLException {
+    long succeeded(Design design) {
         return number(countSucceeded(design) + "scope = '" + Http.SCOPE + "'");
     }
 
-    boolean hasSucceeded(Design design, String key) throws SQLException {
+    boolean hasSucceeded(Design design, String key) {
         return number(countSucceeded(design) + byKey(key)) == 1;
     }
 
@@ -92,37 +86,37 @@ final class Database {
         return "scope IN ('" + Http.SCOPE + "', '" + Http.OTHER_SCOPE + "') AND operation_key = '" + key + "'";
     }
 
-    List<String> succeededRefunds(Design design) throws SQLException {
+    List<String> succeededRefunds(Design design) {
         return column("SELECT operation_key FROM `" + design + "`.refund_jobs WHERE state = 'succeeded'");
     }
 
     /** The keys of the product's refunds that have not ended. */
-    List<String> openRefunds() throws SQLException {
+    List<String> openRefunds() {
         return column("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }
 
     /** How many of a batch's lines one of its cursors has not passed yet. {@code cursor}: a column of the table {@code batches}. */
-    long linesLeft(long batchId, String cursor) throws SQLException {
+    long linesLeft(long batchId, String cursor) {
         return number("SELECT line_count - " + cursor + " FROM product.batches WHERE id = " + batchId);
     }
 
-    long refundsOfBatch(long batchId) throws SQLException {
+    long refundsOfBatch(long batchId) {
         return number("SELECT COUNT(*) FROM product.refund_jobs WHERE batch_id = " + batchId);
     }
 
     /** The product's refunds in review, and its cases. */
-    long neededAPerson() throws SQLException {
+    long neededAPerson() {
         return number("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"
                 + " FROM product.refund_transitions WHERE to_state = 'manual_review'");
     }
 
     /** A counter of the server, without this connection's share. Only differences mean anything. */
-    double counter(String name) throws SQLException {
+    double counter(String name) {
         return (double)
                 (number("SHOW GLOBAL STATUS LIKE '" + name + "'") - number("SHOW SESSION STATUS LIKE '" + name + "'"));
     }
 
-    String durability() throws SQLException {
+    String durability() {
         List<String> settings = new ArrayList<>();
         for (String name : List.of("log_bin", "sync_binlog", "innodb_flush_log_at_trx_commit")) {
             settings.add(name + "=" + number("SELECT @@" + name));
@@ -130,28 +124,13 @@ final class Database {
         return String.join(", ", settings);
     }
 
-    private synchronized void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+    private synchronized List<String> column(String query) {
+        return jdbc.query(query, (row, index) -> row.getString(1));
     }
 
-    private synchronized List<String> column(String query) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            while (rows.next()) {
-                values.add(rows.getString(1));
-            }
-        }
-        return values;
-    }
-
-    private synchronized long number(String query) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            row.next();
-            return row.getLong(row.getMetaData().getColumnCount());
-        }
+    /** The last column of the first row, which is where {@code SHOW STATUS} has its value. */
+    private synchronized long number(String query) {
+        return jdbc.query(query, (row, index) -> row.getLong(row.getMetaData().getColumnCount()))
+                .getFirst();
     }
 }

@@ -16,6 +16,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP client and server of the load generator, the provider and the simpler contenders. */
@@ -45,6 +47,26 @@ final class Http {
             throw new IOException(url + " answered " + answer.statusCode() + " " + answer.body() + " for " + key);
         }
         return answer.body();
+    }
+
+    /**
+     * Requests a refund, and repeats the request after each 429 or 503, as a caller does.
+     *
+     * @param instance gives the application's address for each try
+     * @return how often the request was repeated
+     */
+    int requestRefund(Supplier<String> instance, String key, String json, int retryMillis) throws Exception {
+        AtomicInteger tries = new AtomicInteger();
+        Wait.until(key + " is accepted", retryMillis, () -> {
+            tries.incrementAndGet();
+            HttpResponse<String> answer = sendSigned("POST", instance.get() + "/v1/refunds", key, json);
+            return switch (answer.statusCode()) {
+                case 200, 201 -> true;
+                case 429, 503 -> false;
+                default -> throw new IOException(key + " got " + answer.statusCode() + " " + answer.body());
+            };
+        });
+        return tries.get() - 1;
     }
 
     /** Sends one signed request without retries. A GET has no {@code key}, and its {@code json} is empty. */

@@ -1,6 +1,5 @@
 package dev.refundfence.benchmark;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,7 @@ final class Load {
     }
 
     /** The keys of the next refunds, with a payment for each. */
-    List<String> prepare(int count) throws SQLException {
+    List<String> prepare(int count) {
         while (payments < requested + count) {
             database.addPayments(design, Http.SCOPE, Database.AT_LEDGER, keys(payments, 1000));
             payments += 1000;
@@ -87,7 +86,7 @@ final class Load {
         keepBusy(keys, calls, Long.MAX_VALUE);
         contender.worker.kill();
         if (Wait.secondsSince(began) >= Provider.TIMEOUT.toSeconds()) {
-            throw new TimeoutException("calls may have timed out before the kill; lower --in-flight for " + design);
+            throw new TimeoutException("calls may have timed out before the kill of " + design);
         }
     }
 

@@ -1,11 +1,8 @@
 package dev.refundfence.benchmark;
 
 import dev.refundfence.services.Folders;
-import dev.refundfence.services.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -54,9 +51,6 @@ final class MassCommand implements Callable<Integer> {
     @Option(names = "--to-the-end", description = "Watch until the whole burst is paid: 14 minutes for 10,000.")
     boolean toTheEnd;
 
-    @Option(names = "--no-bulk", description = "The burst's requests do not say that they are bulk.")
-    boolean noBulk;
-
     @Option(names = "--no-naive", description = "Measure only the product.")
     boolean noNaive;
 
@@ -67,17 +61,14 @@ final class MassCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--seconds and --database-delay must be at least 0, and every other number at least 1");
         }
-        long started = System.nanoTime();
-        Progress progress = line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(started), line);
-        progress.say("starting; logs in " + Servers.LOGS);
-        Servers servers = new Servers(progress, Duration.ofMillis(bench.databaseDelay));
+        Servers servers = new Servers(bench);
         MassReport report = new MassReport(limit, servers.machine() + conditions());
-        MassRun product = new MassRun(Design.PRODUCT, servers, this, report, progress);
+        MassRun product = new MassRun(Design.PRODUCT, servers, this, report);
         boolean sound = product.run(refunds, Math.min(refunds, overHttp), seconds);
         try {
             if (!noNaive) {
                 int size = Math.min(refunds, NAIVE_REFUNDS);
-                new MassRun(Design.NAIVE, servers, this, report, progress)
+                new MassRun(Design.NAIVE, servers, this, report)
                         .run(size, size, Math.min(seconds, NAIVE_SECONDS));
             }
         } finally {
@@ -92,8 +83,8 @@ final class MassCommand implements Callable<Integer> {
     }
 
     private String conditions() {
-        return "Stripe's limit: " + limit + " calls a second. Instances: " + instances + ". The burst's requests "
-                + (noBulk ? "do not say" : "say") + " that they are bulk.\n"
+        return "Stripe's limit: " + limit + " calls a second. Instances: " + instances
+                + ". The burst's requests say that they are bulk.\n"
                 + (refunds > overHttp
                         ? "The first " + (refunds - overHttp)
                                 + " refunds were not requested, but copied in the database from an accepted one.\n"

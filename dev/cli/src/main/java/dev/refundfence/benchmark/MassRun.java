@@ -8,10 +8,8 @@ import dev.refundfence.benchmark.MassReport.Row;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -69,19 +67,18 @@ final class MassRun {
     private volatile boolean watching = true;
 
     /** Starts the contender, and waits until it is ready. */
-    MassRun(Design design, Servers servers, MassCommand options, MassReport report, Progress progress)
-            throws IOException {
+    MassRun(Design design, Servers servers, MassCommand options, MassReport report) throws IOException {
         this.design = design;
         this.options = options;
         this.report = report;
-        this.progress = progress;
+        progress = servers.progress;
         database = servers.database;
         String otherSecret = servers.secret + Http.OTHER_SCOPE;
         shop = servers.http;
         otherCaller = new Http(Http.OTHER_SCOPE, otherSecret, Wait.LIMIT);
         Map<String, String> settings = stripe.settings(options.limit);
         settings.put("REFUNDS_CLIENTS_OTHER_SECRETS_0", otherSecret);
-        contender = new Contender(design, servers, options.bench, settings, progress);
+        contender = new Contender(design, servers, settings);
         // The first instance makes the tables.
         contender.worker.awaitReady();
         instances.add(contender.worker);
@@ -136,7 +133,7 @@ final class MassRun {
         report.put(design, Row.STATEMENTS, (database.counter("Questions") - before) / (first.size() - 1));
     }
 
-    private List<Refund> prepareBurst(int size) throws SQLException {
+    private List<Refund> prepareBurst(int size) {
         progress.say(design + ": storing " + size + " payments");
         List<Refund> burst = new ArrayList<>(IntStream.range(0, size)
                 .mapToObj(number -> refund("burst", number, 1500))
@@ -256,7 +253,7 @@ final class MassRun {
         Queue<Refund> left = new ConcurrentLinkedQueue<>(refunds);
         Wait.forAll(CLIENTS, client -> () -> {
             for (Refund refund = left.poll(); refund != null && watching; refund = left.poll()) {
-                request(Http.SCOPE, refund, !options.noBulk);
+                request(Http.SCOPE, refund, true);
             }
             return client;
         });
@@ -272,22 +269,12 @@ final class MassRun {
                 .put("currency", "EUR");
         Http caller = scope.equals(Http.SCOPE) ? shop : otherCaller;
         String json = (bulk ? body.put("bulk", true) : body).toString();
-        Wait.until(refund.key() + " is accepted", 200, () -> {
-            HttpResponse<String> answer = caller.sendSigned("POST", nextUrl() + "/v1/refunds", refund.key(), json);
-            return switch (answer.statusCode()) {
-                case 200, 201 -> true;
-                case 429, 503 -> {
-                    turnedAway.incrementAndGet();
-                    yield false;
-                }
-                default -> throw new IOException(refund.key() + " got " + answer.statusCode() + " " + answer.body());
-            };
-        });
+        turnedAway.addAndGet(caller.requestRefund(this::nextUrl, refund.key(), json, 200));
         accepted.add(refund.key());
     }
 
     /** By the provider's records. A refund is lost if it was accepted, is not paid, and is not open in the database. */
-    private boolean countMoney() throws SQLException {
+    private boolean countMoney() {
         Set<String> unpaid = new HashSet<>(accepted);
         unpaid.removeIf(stripe::hasPaid);
         report.put(design, Row.TURNED_AWAY, turnedAway.get());
@@ -323,7 +310,7 @@ final class MassRun {
         return most / (1024.0 * 1024);
     }
 
-    private void register(String scope, List<Refund> refunds) throws SQLException {
+    private void register(String scope, List<Refund> refunds) {
         List<String> payments = refunds.stream().map(Refund::payment).toList();
         payments.forEach(stripe::capture);
         for (int from = 0; from < payments.size(); from += PAYMENTS_AN_INSERT) {

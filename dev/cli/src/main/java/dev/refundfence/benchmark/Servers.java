@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -20,6 +21,10 @@ final class Servers {
     static final Path LOGS = Folders.home()
             .resolve(".cache/bench/logs-" + ProcessHandle.current().pid());
 
+    private final long started = System.nanoTime();
+
+    final Progress progress = line -> System.err.printf(Locale.ROOT, "%4.0f s  %s%n", Wait.secondsSince(started), line);
+    final BenchCommand options;
     final Path folder = Folders.temporary("run");
     final String secret = UUID.randomUUID().toString();
     final Http http = new Http(Http.SCOPE, secret, Wait.LIMIT);
@@ -32,7 +37,10 @@ final class Servers {
     /** Host and port at which the contenders reach the database. */
     final String databaseAddress;
 
-    Servers(Progress progress, Duration databaseDelay) throws IOException, SQLException {
+    Servers(BenchCommand options) throws IOException, SQLException {
+        this.options = options;
+        progress.say("starting; logs in " + LOGS);
+        Duration databaseDelay = Duration.ofMillis(options.databaseDelay);
         mysql = DatabaseServer.start(progress, DatabasePlace.durable(folder));
         mysqlProcess = Cpu.serverAt(mysql.where());
         database = new Database(mysql.connectAsAdministrator());
@@ -44,7 +52,7 @@ final class Servers {
     }
 
     /** One line with the date, the machine and the database. */
-    String machine() throws SQLException {
+    String machine() {
         return LocalDate.now(ZoneOffset.UTC) + ", " + Runtime.getRuntime().availableProcessors() + " cores, Java "
                 + Runtime.version().feature() + ", " + mysql.product() + " (" + database.durability() + ").\n";
     }

@@ -1,7 +1,6 @@
 package dev.refundfence.demo;
 
 import dev.refundfence.client.Acceptance;
-import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
@@ -11,7 +10,6 @@ import dev.refundfence.services.StackPlan;
 import dev.refundfence.standin.StandIn;
 import dev.refundfence.standin.StandInStripe;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -115,10 +113,7 @@ final class CancelledEvent implements AutoCloseable {
         }
         var amount = new Money(price(0), "EUR");
         stripe.capture(payment, amount.minor(), amount.currency());
-        var shop = new HttpRefundClient(
-                URI.create(stack.applicationUrl()),
-                stack.client().scope(),
-                stack.client().secret());
+        var shop = Demo.client(stack);
         shop.register(new NewPayment(payment, PROVIDER, payment, amount));
         synchronized (this) {
             singlesRequestedAt.put(payment, System.nanoTime());

@@ -2,10 +2,12 @@ package dev.refundfence.demo;
 
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackClient;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.StackState;
 import dev.refundfence.signature.Signer;
@@ -13,8 +15,8 @@ import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -87,7 +89,7 @@ final class Demo implements Callable<Integer> {
     private boolean noKill;
 
     @Override
-    public Integer call() throws SQLException, IOException {
+    public Integer call() throws IOException {
         int least = mass ? FEWEST_TICKETS : 1;
         if (size() < least) {
             throw new IllegalArgumentException("--refunds must be at least " + least + ", but is " + size());
@@ -103,7 +105,7 @@ final class Demo implements Callable<Integer> {
     }
 
     /** Runs it; returns whether the records agree and nothing is left open. {@code forPeople} adds two refunds for the desk. */
-    boolean run(PrintStream out, boolean forPeople) throws SQLException, IOException {
+    boolean run(PrintStream out, boolean forPeople) throws IOException {
         StackPlan plan = plan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
         if (mass) {
             try (CancelledEvent event = new CancelledEvent(size())) {
@@ -117,10 +119,10 @@ final class Demo implements Callable<Integer> {
     }
 
     private interface Script {
-        boolean play(Stack stack) throws SQLException, IOException;
+        boolean play(Stack stack) throws IOException;
     }
 
-    private boolean runOn(StackPlan plan, PrintStream out, Script script) throws SQLException, IOException {
+    private boolean runOn(StackPlan plan, PrintStream out, Script script) throws IOException {
         long started = System.nanoTime();
         Path folder = plan.folder();
         boolean clean;
@@ -161,7 +163,7 @@ final class Demo implements Callable<Integer> {
     }
 
     private boolean refund(CancelledEvent event, Stack stack, Path folder, PrintStream out)
-            throws SQLException, IOException {
+            throws IOException {
         out.println("the provider is our own fake of Stripe, and the contract's waits are cut to seconds\n");
         try (OurRecords records = new OurRecords(stack.applicationSchema())) {
             return new MassDemo(stack, event, records, out)
@@ -169,8 +171,7 @@ final class Demo implements Callable<Integer> {
         }
     }
 
-    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean forPeople, PrintStream out)
-            throws SQLException {
+    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean forPeople, PrintStream out) {
         List<RefundOrder> orders =
                 ShopFiles.refunds(
                                 Folders.home().resolve("examples/refunds.csv"),
@@ -217,5 +218,11 @@ final class Demo implements Callable<Integer> {
         while (!Thread.currentThread().isInterrupted()) {
             LockSupport.park(this);
         }
+    }
+
+    /** A client of the stack's application that signs as the stack's caller. */
+    static HttpRefundClient client(Stack stack) {
+        StackClient caller = stack.client();
+        return new HttpRefundClient(URI.create(stack.applicationUrl()), caller.scope(), caller.secret());
     }
 }

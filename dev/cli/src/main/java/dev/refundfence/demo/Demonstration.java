@@ -1,13 +1,14 @@
 package dev.refundfence.demo;
 
 import dev.refundfence.app.cli.Bar;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.Registration;
+import dev.refundfence.core.Money;
 import dev.refundfence.demo.ShopFiles.PaidOrder;
 import dev.refundfence.services.Stack;
-import dev.refundfence.signature.Signer;
-import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.PrintStream;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.springframework.web.client.RestClient;
 
 /**
  * Refunds a shop's orders through a faulty provider, kills the application half way, and compares three independent records.
@@ -36,7 +36,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
      *
      * @param paid all payments of the shop; only those that {@code orders} refer to are captured
      */
-    boolean run(List<RefundOrder> orders, List<PaidOrder> paid) throws SQLException {
+    boolean run(List<RefundOrder> orders, List<PaidOrder> paid) {
         return run(
                 orders,
                 paid,
@@ -46,8 +46,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     }
 
     /** The same with the faults that {@code plan} chooses for the payments. */
-    boolean run(List<RefundOrder> orders, List<PaidOrder> paid, Function<List<PaidOrder>, List<Scenario>> plan)
-            throws SQLException {
+    boolean run(List<RefundOrder> orders, List<PaidOrder> paid, Function<List<PaidOrder>, List<Scenario>> plan) {
         Set<String> wanted = orders.stream().map(RefundOrder::paymentId).collect(Collectors.toSet());
         List<PaidOrder> payments = paid.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
@@ -81,7 +80,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                     records.bookedByPayment(),
                     records.states());
             printFaults(scenarios, injectionCounts.iterator(), records);
-            submitted.printRefused(out);
+            submitted.printRefusals(out);
             report.print(out);
             return report.isClean();
         }
@@ -117,31 +116,18 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
 
     /** Registers the payments with the application, as the shop's checkout would. */
     private void register(List<PaidOrder> orders) {
-        Signer shop = new Signer(
-                stack.client().scope(), SigningSecret.of(stack.client().secret()));
-        RestClient application = LedgerShop.signedClient(stack.applicationUrl(), shop);
-        orders.forEach(order -> application
-                .put()
-                .uri("/v1/payments/{payment}", order.paymentId())
-                .body(body(order))
-                .retrieve()
-                .toBodilessEntity());
-    }
-
-    private static Map<String, Object> body(PaidOrder order) {
-        return Map.of(
-                "provider", order.provider(),
-                "provider_payment_id", order.providerPaymentId(),
-                "captured_minor", order.capturedMinor(),
-                "currency", order.currency());
+        HttpRefundClient shop = Demo.client(stack);
+        for (PaidOrder order : orders) {
+            var captured = new Money(order.capturedMinor(), order.currency());
+            var payment = new NewPayment(order.paymentId(), order.provider(), order.providerPaymentId(), captured);
+            if (shop.register(payment) instanceof Registration.Refused refused) {
+                throw new IllegalStateException(order.paymentId() + " was not registered: " + refused.message());
+            }
+        }
     }
 
     private Submission.Result submit(List<RefundOrder> orders, Runnable half) {
-        try (Submission submission = new Submission(
-                stack.temporal().address(),
-                stack.temporal().namespace(),
-                stack.client().scope(),
-                stack.client().secret())) {
+        try (Submission submission = new Submission(stack)) {
             return submission.submit(orders, half);
         }
     }
@@ -152,7 +138,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     }
 
     /** Waits until all these refunds are closed, and this many are known to be returned. */
-    private void awaitEnd(OurRecords records, List<RefundOrder> accepted, long returned) throws SQLException {
+    private void awaitEnd(OurRecords records, List<RefundOrder> accepted, long returned) {
         Reviewer reviewer = new Reviewer(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STUCK.toNanos();
@@ -190,8 +176,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    private void printFaults(List<Scenario> scenarios, Iterator<Long> injectionCounts, OurRecords records)
-            throws SQLException {
+    private void printFaults(List<Scenario> scenarios, Iterator<Long> injectionCounts, OurRecords records) {
         out.printf("%nWhat went wrong, how often, and what became of it%n");
         for (Scenario scenario : scenarios) {
             long times = scenario.faults().stream()

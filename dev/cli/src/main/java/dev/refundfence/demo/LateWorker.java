@@ -1,7 +1,6 @@
 package dev.refundfence.demo;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
@@ -21,7 +20,6 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackClient;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
@@ -32,7 +30,6 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import java.io.PrintStream;
 import java.net.URI;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,21 +54,19 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** Returns whether the late reply was kept, the late write refused, and the refund paid once. */
-    boolean run() throws SQLException {
+    boolean run() {
         out.printf("%nOne worker stalls, and wakes too late%n");
         ledger.take(PAID);
         ledger.setFaults(PAID.debit(), List.of(Map.of("do", "webhook_never")));
-        StackClient shop = stack.client();
-        new HttpRefundClient(URI.create(stack.applicationUrl()), shop.scope(), shop.secret())
-                .register(new NewPayment(NAME, PAID.provider(), PAID.providerPaymentId(), AMOUNT));
+        Demo.client(stack).register(new NewPayment(NAME, PAID.provider(), PAID.providerPaymentId(), AMOUNT));
         SchemaAccess schema = stack.applicationSchema();
         try (HikariDataSource pool =
                 Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {
-            return stallAndWake(new Transactions(pool), new RefundKey(new Scope(shop.scope()), new OperationKey(NAME)));
+            return stallAndWake(new Transactions(pool), new RefundKey(new Scope(stack.client().scope()), new OperationKey(NAME)));
         }
     }
 
-    private boolean stallAndWake(Transactions database, RefundKey key) throws SQLException {
+    private boolean stallAndWake(Transactions database, RefundKey key) {
         ProviderGateway provider = provider();
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
         // Or else B's dispatcher could take the refund between its acceptance and A's claim.

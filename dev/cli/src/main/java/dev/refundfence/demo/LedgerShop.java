@@ -21,12 +21,7 @@ final class LedgerShop implements FaultyProvider {
     private final RestClient ledger;
 
     LedgerShop(String baseUrl, Signer signer) {
-        ledger = signedClient(baseUrl, signer);
-    }
-
-    /** A client that signs its requests and sends JSON. */
-    static RestClient signedClient(String baseUrl, Signer signer) {
-        return RestClient.builder()
+        ledger = RestClient.builder()
                 .baseUrl(baseUrl)
                 .requestInterceptor(new SignedRequests(signer))
                 .defaultHeader(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE)
@@ -36,26 +31,14 @@ final class LedgerShop implements FaultyProvider {
     /** Opens the shopper's wallet and debits the order from it. */
     @Override
     public void take(PaidOrder order) {
-        post(
-                "/ledger/v1/wallets",
-                null,
-                Map.of(
-                        "account_id",
-                        order.account(),
-                        "currency",
-                        order.currency(),
-                        "balance_minor",
-                        order.capturedMinor()));
+        String account = order.account();
+        long amount = order.capturedMinor();
+        String currency = order.currency();
+        post("/ledger/v1/wallets", null, Map.of("account_id", account, "currency", currency, "balance_minor", amount));
         post(
                 "/ledger/v1/debits",
                 order.debit(),
-                Map.of(
-                        "account_id",
-                        order.account(),
-                        "amount_minor",
-                        order.capturedMinor(),
-                        "currency",
-                        order.currency()));
+                Map.of("account_id", account, "amount_minor", amount, "currency", currency));
     }
 
     private void post(String path, @Nullable String key, Map<String, Object> body) {
@@ -68,29 +51,29 @@ final class LedgerShop implements FaultyProvider {
 
     @Override
     public void inject(List<Scenario> scenarios) {
-        ledger.put()
-                .uri("/ledger/_faults")
-                .body(Map.of(
-                        "faults",
-                        scenarios.stream()
-                                .flatMap(scenario -> scenario.faults().stream())
-                                .toList()))
-                .retrieve()
-                .toBodilessEntity();
+        replaceFaults(scenarios.stream()
+                .flatMap(scenario -> scenario.faults().stream())
+                .toList());
     }
 
     /** Replaces the faults of one debit's refunds, and keeps those of the others. */
     void setFaults(String debit, List<Map<String, Object>> faults) {
-        Plan plan = Objects.requireNonNull(
-                ledger.get().uri("/ledger/_faults").retrieve().body(Plan.class));
-        List<Map<String, Object>> all = new ArrayList<>(plan.faults());
+        List<Map<String, Object>> all = new ArrayList<>(activeFaults());
         all.removeIf(fault -> debit.equals(fault.get("for_ref_tx")));
         all.forEach(fault -> fault.remove("struck"));
         for (Map<String, Object> fault : faults) {
             all.add(new HashMap<>(fault));
             all.getLast().put("for_ref_tx", debit);
         }
-        ledger.put().uri("/ledger/_faults").body(new Plan(all)).retrieve().toBodilessEntity();
+        replaceFaults(all);
+    }
+
+    private void replaceFaults(List<Map<String, Object>> faults) {
+        ledger.put().uri("/ledger/_faults").body(new Plan(faults)).retrieve().toBodilessEntity();
+    }
+
+    private List<Map<String, Object>> activeFaults() {
+        return get(Plan.class, "/ledger/_faults").faults();
     }
 
     private record Plan(List<Map<String, Object>> faults) {}
@@ -102,9 +85,8 @@ final class LedgerShop implements FaultyProvider {
 
     @Override
     public List<Long> injectionCounts() {
-        Faults faults = ledger.get().uri("/ledger/_faults").retrieve().body(Faults.class);
-        return Objects.requireNonNull(faults, "the ledger answered no fault plan").faults().stream()
-                .map(Fault::struck)
+        return activeFaults().stream()
+                .map(fault -> ((Number) fault.getOrDefault("struck", 0)).longValue())
                 .toList();
     }
 
@@ -122,48 +104,25 @@ final class LedgerShop implements FaultyProvider {
     private Map<String, Sum> refundsByPayment(List<PaidOrder> orders, Predicate<Entry> wanted) {
         Map<String, Sum> sums = new HashMap<>();
         for (PaidOrder order : orders) {
-            sums.put(order.paymentId(), refundsOf(order.debit(), wanted));
+            // One page has 100 refunds, and the demo makes at most three for a payment.
+            Sum sum = get(Page.class, "/ledger/v1/debits/{debit}/refunds", order.debit()).items().stream()
+                    .filter(wanted)
+                    .map(Entry::amountMinor)
+                    .reduce(Sum.NOTHING, Sum::and, Sum::plus);
+            sums.put(order.paymentId(), sum);
         }
         return sums;
     }
 
-    private Sum refundsOf(String debit, Predicate<Entry> wanted) {
-        Sum sum = Sum.NOTHING;
-        String cursor = null;
-        do {
-            Page page = page(debit, cursor);
-            for (Entry entry : page.items()) {
-                sum = wanted.test(entry) ? sum.and(entry.amountMinor()) : sum;
-            }
-            cursor = page.nextCursor();
-        } while (cursor != null);
-        return sum;
+    private <T> T get(Class<T> type, String path, Object... pathVariables) {
+        return Objects.requireNonNull(
+                ledger.get().uri(path, pathVariables).retrieve().body(type));
     }
 
-    private Page page(String debit, @Nullable String cursor) {
-        Page page = ledger.get()
-                .uri(uri -> {
-                    uri.path("/ledger/v1/debits/{debit}/refunds");
-                    if (cursor != null) {
-                        uri.queryParam("cursor", cursor);
-                    }
-                    return uri.build(debit);
-                })
-                .retrieve()
-                .body(Page.class);
-        return Objects.requireNonNull(page, "the ledger answered no page");
-    }
-
-    private record Page(
-            List<Entry> items,
-            @JsonProperty("next_cursor") @Nullable String nextCursor) {}
+    private record Page(List<Entry> items) {}
 
     private record Entry(
             String status,
             @JsonProperty("amount_minor") long amountMinor,
             @JsonProperty("refunded_minor") long refundedMinor) {}
-
-    private record Faults(List<Fault> faults) {}
-
-    private record Fault(long struck) {}
 }

@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,10 +53,6 @@ final class MassDemo {
         }
     }
 
-    private interface Condition {
-        boolean holds() throws SQLException;
-    }
-
     private final Stack stack;
     private final CancelledEvent event;
     private final OurRecords records;
@@ -79,7 +75,7 @@ final class MassDemo {
      * The whole story. Returns whether Stripe has paid every line once, the result file says so, and nobody had to decide more than the
      * story tells. Throws {@link IllegalStateException} if the batch stands still, or a kill has missed its phase.
      */
-    boolean run(Set<Phase> kills, Path result) throws SQLException, IOException {
+    boolean run(Set<Phase> kills, Path result) throws IOException {
         upload();
         if (kills.contains(Phase.CHECK)) {
             killDuring("the check", "checked_lines", 1);
@@ -129,13 +125,13 @@ final class MassDemo {
                 + stack.operators().first().secret());
     }
 
-    void approve() throws SQLException {
+    void approve() {
         await("the check", () -> records.batchCursor(id, "checked_lines") == event.tickets);
         post("/batches/" + id + "/start", Map.of("digest", Objects.requireNonNull(read().digest())));
         say("a second operator has approved the preview; Stripe loses a fifth of its replies");
     }
 
-    private void killDuring(String phase, String cursor, int afterLines) throws SQLException {
+    private void killDuring(String phase, String cursor, int afterLines) {
         await(phase, () -> records.batchCursor(id, cursor) >= afterLines);
         stack.application().kill();
         long reached = records.batchCursor(id, cursor);
@@ -151,7 +147,7 @@ final class MassDemo {
     }
 
     /** Returns whether Stripe got no further line of the batch while several single refunds were sent. */
-    private boolean pauseAndResume() throws SQLException {
+    private boolean pauseAndResume() {
         post("/batches/" + id + "/pause", Map.of("reason", "the organiser is on the phone"));
         // Sends that had passed their last check may still leave.
         sendSingle();
@@ -166,7 +162,7 @@ final class MassDemo {
         return further == 0;
     }
 
-    private void sendSingle() throws SQLException {
+    private void sendSingle() {
         event.requestSingle(stack);
         await("a single refund", event::haveSinglesArrived);
     }
@@ -185,7 +181,7 @@ final class MassDemo {
     }
 
     /** Waits for the batch's end, saves its result file, and prints how it compares with Stripe's records. */
-    Comparison finish(Path result) throws SQLException, IOException {
+    Comparison finish(Path result) throws IOException {
         watch(batch -> batch.ended_at() != null);
         await("the single refunds", event::haveSinglesArrived);
         say("the batch has ended");
@@ -241,9 +237,9 @@ final class MassDemo {
         }
     }
 
-    private static void await(String what, Condition condition) throws SQLException {
+    private static void await(String what, BooleanSupplier condition) {
         long since = System.nanoTime();
-        while (!condition.holds()) {
+        while (!condition.getAsBoolean()) {
             if (System.nanoTime() - since > STUCK.toNanos()) {
                 throw new IllegalStateException("timed out waiting for " + what);
             }
@@ -257,12 +253,7 @@ final class MassDemo {
     }
 
     private void post(String path, Map<String, String> body) {
-        approver.post()
-                .uri(path)
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(body)
-                .retrieve()
-                .toBodilessEntity();
+        Reviewer.post(approver, path, body).toBodilessEntity();
     }
 
     private static String counts(Map<String, Long> byName) {

@@ -1,11 +1,10 @@
 package dev.refundfence.demo;
 
 import java.io.PrintStream;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The demo's result. It compares three independent records by payment: what was requested, what the provider paid, and what we booked.
@@ -28,8 +27,6 @@ record Report(
     private static final String ROW = "  %-3s %20s %22s %16s %20s%n";
     private static final int MOST_NAMED = 10;
     private static final String REVIEW = "manual_review";
-    private static final List<String> OPEN = List.of("ready", "running");
-    private static final List<String> UNDECIDED = List.of("ready", "running", REVIEW);
 
     /** Counts the payments whose three records differ. */
     long differences() {
@@ -47,22 +44,16 @@ record Report(
     }
 
     boolean isClean() {
-        return differences() == 0 && duplicates() == 0 && open() == 0 && inReview() == 0;
-    }
-
-    private long open() {
-        return sum(OPEN, states);
+        return differences() == 0 && duplicates() == 0 && open(states) == 0 && inReview() == 0;
     }
 
     /** Counts the refunds that are open or in review. */
     static long undecided(Map<String, Long> states) {
-        return sum(UNDECIDED, states);
+        return open(states) + states.getOrDefault(REVIEW, 0L);
     }
 
-    private static long sum(List<String> wanted, Map<String, Long> states) {
-        return wanted.stream()
-                .mapToLong(state -> states.getOrDefault(state, 0L))
-                .sum();
+    private static long open(Map<String, Long> states) {
+        return states.getOrDefault("ready", 0L) + states.getOrDefault("running", 0L);
     }
 
     private long inReview() {
@@ -72,18 +63,19 @@ record Report(
     void print(PrintStream out) {
         out.printf("%nThree independent records must agree. Each sum has its number of refunds in brackets.%n");
         out.printf(ROW, "", "asked for", "paid by the provider", "came back", "booked by us");
-        byCurrency()
-                .forEach((currency, row) -> out.printf(
-                        ROW,
-                        currency,
-                        row[0].show(currency),
-                        row[1].show(currency),
-                        row[2].show(currency),
-                        row[3].show(currency)));
+        for (String currency : new TreeSet<>(payments.values())) {
+            out.printf(
+                    ROW,
+                    currency,
+                    total(asked, currency),
+                    total(moved, currency),
+                    total(returned, currency),
+                    total(booked, currency));
+        }
         out.printf(
                 Locale.ROOT,
                 "%nopen: %d   in review: %d   differences: %d   duplicates: %d%n",
-                open(),
+                open(states),
                 inReview(),
                 differences(),
                 duplicates());
@@ -105,17 +97,12 @@ record Report(
                 of(booked, payment).show(currency));
     }
 
-    private Map<String, Sum[]> byCurrency() {
-        Map<String, Sum[]> rows = new TreeMap<>();
-        payments.forEach((payment, currency) -> {
-            Sum[] row = rows.computeIfAbsent(
-                    currency, any -> new Sum[] {Sum.NOTHING, Sum.NOTHING, Sum.NOTHING, Sum.NOTHING});
-            row[0] = row[0].plus(of(asked, payment));
-            row[1] = row[1].plus(of(moved, payment));
-            row[2] = row[2].plus(of(returned, payment));
-            row[3] = row[3].plus(of(booked, payment));
-        });
-        return rows;
+    private String total(Map<String, Sum> sums, String currency) {
+        return payments.keySet().stream()
+                .filter(payment -> currency.equals(payments.get(payment)))
+                .map(payment -> of(sums, payment))
+                .reduce(Sum.NOTHING, Sum::plus)
+                .show(currency);
     }
 
     private boolean agree(String payment) {

@@ -109,8 +109,6 @@ final class Reviewer {
         Map<String, String> body = new HashMap<>(Map.of(
                 "resolution",
                 paidAs == null ? "confirm_nothing_moved" : "confirm_succeeded",
-                "version",
-                review.version(),
                 "evidence",
                 "the provider's dashboard",
                 "reason",
@@ -118,18 +116,10 @@ final class Reviewer {
         if (paidAs != null) {
             body.put("provider_refund_id", paidAs);
         }
-        Proposed proposed = Objects.requireNonNull(desk.post()
-                .uri("/reviews/{scope}/{key}/resolutions", review.scope(), review.operation_key())
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(body)
-                .retrieve()
-                .body(Proposed.class));
+        Proposed proposed = Objects.requireNonNull(resolve(review, body).body(Proposed.class));
         if (!proposed.status().equals("applied")) {
-            approver.post()
-                    .uri("/resolutions/{id}/approve", proposed.id())
-                    .contentType(MediaType.APPLICATION_JSON)
-                    .body(Map.of("effect", (paidAs == null ? "release " : "book ") + amount))
-                    .retrieve()
+            String effect = (paidAs == null ? "release " : "book ") + amount;
+            post(approver, "/resolutions/{id}/approve", Map.of("effect", effect), proposed.id())
                     .toBodilessEntity();
         }
     }
@@ -137,51 +127,48 @@ final class Reviewer {
     /** Proposes to book the refund as ordered, if it is in review. The ledger's id of a refund is our provider key. */
     void proposeBooking(RefundOrder order) {
         RefundKey key = new RefundKey(new Scope(order.scope()), new OperationKey(order.operationKey()));
+        String refundId = ProviderKey.of(key, ProviderKey.MAX_LENGTH).value();
+        Map<String, Object> resolution = Map.of(
+                "resolution", "confirm_succeeded",
+                "provider_refund_id", refundId,
+                "moved_minor", order.amountMinor(),
+                "evidence", "the ledger's statement",
+                "reason", "the full amount was paid; only the answer was wrong");
         open().stream()
                 .filter(review -> review.operation_key().equals(order.operationKey()))
-                .forEach(review -> desk.post()
-                        .uri("/reviews/{scope}/{key}/resolutions", review.scope(), review.operation_key())
-                        .contentType(MediaType.APPLICATION_JSON)
-                        .body(Map.of(
-                                "resolution",
-                                "confirm_succeeded",
-                                "version",
-                                review.version(),
-                                "provider_refund_id",
-                                ProviderKey.of(key, ProviderKey.MAX_LENGTH).value(),
-                                "moved_minor",
-                                order.amountMinor(),
-                                "evidence",
-                                "the ledger's statement",
-                                "reason",
-                                "the full amount was paid; only the answer was wrong"))
-                        .retrieve()
-                        .toBodilessEntity());
+                .forEach(review -> resolve(review, resolution).toBodilessEntity());
     }
 
     /** Gives the refund a new run, which is safe in any state. */
     void unwedge(RefundOrder order) {
-        desk.post()
-                .uri("/refunds/{scope}/{key}/unwedge", order.scope(), order.operationKey())
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(Map.of("reason", "no progress"))
-                .retrieve()
+        post(desk, "/refunds/{scope}/{key}/unwedge", Map.of("reason", "no progress"), order.scope(), order.operationKey())
                 .toBodilessEntity();
     }
 
     private void lookUpAgain(Review review) {
-        desk.post()
-                .uri("/reviews/{scope}/{key}/resolutions", review.scope(), review.operation_key())
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(Map.of(
-                        "resolution", "look_up_again",
-                        "version", review.version(),
-                        "evidence", "the demonstration's fault programme",
-                        "reason", "the provider answers rightly now"))
-                .retrieve()
+        Map<String, String> resolution = Map.of(
+                "resolution", "look_up_again",
+                "evidence", "the demo's list of injected faults",
+                "reason", "the provider answers correctly now");
+        resolve(review, resolution)
                 // A webhook or a look-up has ended the review since it was listed. If it comes back, the next round
                 // sees it.
                 .onStatus(HttpStatus.CONFLICT::isSameCodeAs, (request, changed) -> {})
                 .toBodilessEntity();
+    }
+
+    private RestClient.ResponseSpec resolve(Review review, Map<String, ?> resolution) {
+        Map<String, Object> body = new HashMap<>(resolution);
+        body.put("version", review.version());
+        return post(desk, "/reviews/{scope}/{key}/resolutions", body, review.scope(), review.operation_key());
+    }
+
+    /** Prepares a POST of JSON. It is sent when the response is read. */
+    static RestClient.ResponseSpec post(RestClient client, String path, Map<String, ?> body, Object... pathVariables) {
+        return client.post()
+                .uri(path, pathVariables)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(body)
+                .retrieve();
     }
 }

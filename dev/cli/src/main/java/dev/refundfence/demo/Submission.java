@@ -6,10 +6,10 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
+import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.PrintStream;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -34,69 +35,42 @@ final class Submission implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int MAX_TRIES = 120;
 
-    record Submitted(RefundOrder order, Acceptance answer) {
+    /** {@code refusals}: for each request that was not accepted, its key and the reason, ready to print. */
+    record Result(List<RefundOrder> accepted, List<String> refusals) {
 
-        boolean isAccepted() {
-            return switch (answer) {
-                case Acceptance.Accepted accepted -> true;
-                case Acceptance.AlreadyAccepted before -> true;
-                case Acceptance.Conflict conflict -> false;
-                case Acceptance.Refused refused -> false;
-                case Acceptance.Deferred deferred -> false;
-            };
-        }
-
-        void printIfRefused(PrintStream out) {
-            switch (answer) {
-                case Acceptance.Refused(String code, String message) ->
-                    out.printf("  %s: %s%n      %s%n", order.operationKey(), code, message);
-                case Acceptance.Deferred(String code, String message) ->
-                    out.printf("  %s: %s%n      %s%n", order.operationKey(), code, message);
-                case Acceptance.Conflict conflict -> out.printf("  %s: %s%n", order.operationKey(), conflict.message());
-                case Acceptance.Accepted accepted -> {}
-                case Acceptance.AlreadyAccepted before -> {}
-            }
-        }
-    }
-
-    record Result(List<Submitted> all) {
-
-        List<RefundOrder> accepted() {
-            return all.stream()
-                    .filter(Submitted::isAccepted)
-                    .map(Submitted::order)
-                    .toList();
-        }
-
+        /** The accepted requests, summed by payment. */
         Map<String, Sum> asked() {
             Map<String, Sum> asked = new HashMap<>();
-            accepted()
-                    .forEach(order -> asked.merge(order.paymentId(), Sum.NOTHING.and(order.amountMinor()), Sum::plus));
+            accepted.forEach(order -> asked.merge(order.paymentId(), Sum.NOTHING.and(order.amountMinor()), Sum::plus));
             return asked;
         }
 
-        void printRefused(PrintStream out) {
-            if (accepted().size() < all.size()) {
+        void printRefusals(PrintStream out) {
+            if (!refusals.isEmpty()) {
                 out.printf("%nRequests that were refused at once%n");
             }
-            all.forEach(answered -> answered.printIfRefused(out));
+            refusals.forEach(refusal -> out.println("  " + refusal));
         }
     }
 
     private final WorkflowServiceStubs stubs;
     private final RefundClient client;
 
-    Submission(String address, String namespace, String scope, String secret) {
-        stubs = WorkflowServiceStubs.newServiceStubs(
-                WorkflowServiceStubsOptions.newBuilder().setTarget(address).build());
-        WorkflowClientOptions options =
-                WorkflowClientOptions.newBuilder().setNamespace(namespace).build();
-        client = new TemporalRefundClient(WorkflowClient.newInstance(stubs, options), scope, secret);
+    Submission(Stack stack) {
+        stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(stack.temporal().address())
+                .build());
+        // The stack's Temporal server has only the default namespace.
+        client = new TemporalRefundClient(
+                WorkflowClient.newInstance(stubs),
+                stack.client().scope(),
+                stack.client().secret());
     }
 
     /** Submits all orders. {@code half} runs on another thread once half of them have a response, and ends before this returns. */
     Result submit(List<RefundOrder> orders, Runnable half) {
-        Queue<Submitted> answers = new ConcurrentLinkedQueue<>();
+        Queue<RefundOrder> accepted = new ConcurrentLinkedQueue<>();
+        Queue<String> refusals = new ConcurrentLinkedQueue<>();
         AtomicInteger answered = new AtomicInteger();
         int halfWay = Math.max(1, orders.size() / 2);
         FutureTask<Object> atHalf = new FutureTask<>(Executors.callable(half));
@@ -105,7 +79,10 @@ final class Submission implements AutoCloseable {
                 ExecutorService aside = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = orders.stream()
                     .map(order -> shop.submit(() -> {
-                        answers.add(new Submitted(order, request(order, atHalf)));
+                        refusal(request(order, atHalf))
+                                .ifPresentOrElse(
+                                        reason -> refusals.add(order.operationKey() + ": " + reason),
+                                        () -> accepted.add(order));
                         bar.step();
                         if (answered.incrementAndGet() == halfWay) {
                             aside.execute(atHalf);
@@ -117,7 +94,17 @@ final class Submission implements AutoCloseable {
                 await(atHalf, "what was to happen half way failed");
             }
         }
-        return new Result(List.copyOf(answers));
+        return new Result(List.copyOf(accepted), List.copyOf(refusals));
+    }
+
+    private static Optional<String> refusal(Acceptance answer) {
+        return switch (answer) {
+            case Acceptance.Refused(String code, String message) -> Optional.of(code + "\n      " + message);
+            case Acceptance.Deferred(String code, String message) -> Optional.of(code + "\n      " + message);
+            case Acceptance.Conflict conflict -> Optional.of(conflict.message());
+            case Acceptance.Accepted accepted -> Optional.empty();
+            case Acceptance.AlreadyAccepted before -> Optional.empty();
+        };
     }
 
     private Acceptance request(RefundOrder order, Future<?> atHalf) {
