@@ -40,13 +40,13 @@ spring:
       auto-commit: false
       transaction-isolation: TRANSACTION_READ_COMMITTED
       data-source-properties:
-        # Both are unlimited by default. The second is longer than the lock wait, or waiting would look like a dead server.
+        # Both time-outs are unlimited by default. socketTimeout exceeds the lock wait, which must not look like an outage.
         connectTimeout: 3000
         socketTimeout: 10000
         sessionVariables: innodb_lock_wait_timeout=2
         connectionTimeZone: UTC
         forceConnectionTimeZoneToSession: true
-        # Matched rows are counted, not changed ones.
+        # An UPDATE must count matched rows, not changed ones, because each guarded write checks that count.
         useAffectedRows: false
   flyway:
     # Not db/migration: that is the application's, and both may be on one class path.
@@ -65,7 +65,7 @@ springdoc:
   default-produces-media-type: application/json
   # ApiDocument describes the errors.
   override-with-generic-response: false
-  # Else each new Accept-Language builds the document again and keeps it, until the heap is full.
+  # Otherwise each new Accept-Language builds the document again and keeps it, until the heap is full.
   allowed-locales: en
   api-docs.enabled: true
 

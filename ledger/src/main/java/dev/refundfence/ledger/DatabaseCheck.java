@@ -71,7 +71,7 @@ final class DatabaseCheck {
         return StartRefused.database("The ledger's database at " + address + " " + why, cause);
     }
 
-    /** The innermost cause has the shortest message; the driver's own runs to five lines. */
+    /** The first line of the innermost cause's message, because the driver's own message runs to five lines. */
     private static String reason(Throwable failure) {
         Throwable innermost = NestedExceptionUtils.getMostSpecificCause(failure);
         return String.valueOf(innermost.getMessage()).lines().findFirst().orElse("no reason given");

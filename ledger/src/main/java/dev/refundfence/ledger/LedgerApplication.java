@@ -15,11 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 @SpringBootApplication
 public class LedgerApplication {
 
-    /**
-     * Serves, or verifies.
-     *
-     * @param arguments {@code verify}, or nothing; and any {@code --key=value} that overrides a setting
-     */
+    /** {@code arguments} may contain {@code verify}, and any {@code --key=value} that overrides a setting. */
     public static void main(String[] arguments) {
         // Libraries format numbers and change case in the default locale; the build checks only our own code.
         Locale.setDefault(Locale.ROOT);

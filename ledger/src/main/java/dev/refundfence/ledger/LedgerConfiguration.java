@@ -72,7 +72,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
         return new HttpWebhookSender(clock, WebhookSender.AT_MOST);
     }
 
-    /** Not started for {@code verify}. */
+    /** The background tasks that deliver each caller's webhooks. The command {@code verify} does not start them. */
     @Bean
     @ConditionalOnWebApplication
     Relays relays(LedgerProperties.Checked settings, WebhookEvents events, WebhookSender sender) {

@@ -4,7 +4,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** The ledger refuses to start because a guarantee would not hold. Carries the fault, the fix and the exit status. */
+/**
+ * The ledger refuses to start, because its settings or its database are unsuitable. The exception carries the problem,
+ * the fix and the exit status.
+ */
 public final class StartRefused extends RuntimeException {
 
     static final String DATABASE = "Start MySQL 8.4 or newer (or MariaDB 11.4 or newer), or point the ledger at one:"

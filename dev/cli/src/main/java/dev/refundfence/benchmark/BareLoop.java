@@ -9,7 +9,10 @@ import java.sql.Statement;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Five commits and the call, without an engine: no timers, no retries, no second instance. */
+/**
+ * The simplest design in the benchmark. It processes each refund on a thread, with five commits and one provider call.
+ * It has no workflow engine, timers or retries, and is safe only as a single process.
+ */
 final class BareLoop implements Baseline.Intake {
     private static final String OPEN =
             "SELECT operation_key, payment_id, amount_minor FROM refund_jobs WHERE state <> 'succeeded'";

@@ -5,19 +5,24 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Objects;
 
-/** The process of a contender other than the product. It takes the product's requests, and checks no signature. */
+/**
+ * The main class of the three simpler designs that the benchmark compares with Refund Fence. It accepts the same refund
+ * requests over HTTP, but checks no signature.
+ */
 public final class Baseline {
     /** A refund request, in euro cents. {@code payment} is both our id of the payment and the provider's. */
     public record Refund(String key, String payment, long amountMinor) {}
 
-    /** Returns once the refund would survive a crash, and carries it out in the background. */
+    /**
+     * Accepts refunds: {@code accept} returns once the refund would survive a crash, and it is paid in the background.
+     */
     interface Intake {
         void accept(Refund refund) throws SQLException;
     }
 
     private Baseline() {}
 
-    /** The one argument names the design. */
+    /** The only argument is the name of a {@link Design}. */
     public static void main(String[] arguments) throws IOException, SQLException {
         Design design = Design.valueOf(arguments[0]);
         PlainSteps steps = new PlainSteps();

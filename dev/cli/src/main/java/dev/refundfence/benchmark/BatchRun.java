@@ -24,15 +24,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Measures one batch beside single requests. A small batch goes first: it warms the JVM up, and starts a backlog that keeps the sends at
- * the provider's limit during every measurement. One refund a second is requested throughout, and timed until it reaches the provider.
+ * Compares how fast Refund Fence accepts one batch file and single HTTP requests. A small batch runs first: it warms
+ * the JVM up, and its backlog keeps the sends at the provider's rate limit during every measurement. One further refund
+ * a second is requested throughout, and timed until it reaches the provider.
  */
 final class BatchRun {
     private static final List<Integer> CONNECTIONS = List.of(2, 4, 8, 16, 32);
     private static final int WARM_UP_LINES = 2_000;
     private static final int AMOUNT_MINOR = 1_500;
 
-    /** One measurement. {@code calls}: at the provider meanwhile. {@code waits}: of the single refunds, in seconds. */
+    /**
+     * One row of the printed table.
+     *
+     * @param calls how many requests the provider received during the measurement
+     * @param waits how many seconds each of the timed single refunds took to reach the provider
+     */
     private record Row(String what, long refunds, double seconds, int calls, Samples waits) {
         double perSecond() {
             return refunds / seconds;
@@ -53,7 +59,7 @@ final class BatchRun {
         servers = new Servers(options.bench);
         progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.limit);
-        // The default of 200 would slow the single requests down.
+        // The caller's default limit of 200 requests a second would slow the single requests down.
         settings.put("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "10000");
         product = new Contender(Design.PRODUCT, servers, settings);
         product.worker.awaitReady();
@@ -75,7 +81,7 @@ final class BatchRun {
         Path file = file(options.lines);
         Row preview = measure("batch, from upload to preview", () -> check(file));
         Row accepted = measure("batch, from start to last line accepted", this::accept);
-        // Again, because the JVM is warmer and the tables are larger now.
+        // The single requests are measured again, because the JVM is warmer and the tables are larger now.
         singles.add(measureSingles(best, ", afterwards"));
 
         long people = servers.database.neededAPerson();
@@ -95,7 +101,9 @@ final class BatchRun {
                 () -> requestFor(options.seconds, connections));
     }
 
-    /** {@code work} returns how many refunds it has handled. */
+    /**
+     * Times {@code work}, which returns how many refunds it has handled. Meanwhile it times one single refund a second.
+     */
     private Row measure(String what, Callable<Long> work) throws Exception {
         progress.say(what);
         long began = System.nanoTime();
@@ -119,7 +127,7 @@ final class BatchRun {
         }
     }
 
-    /** In seconds, from the request until the refund's arrival at the provider. */
+    /** Requests one refund, and returns the seconds until the provider has paid it. */
     private double timeSingleRefund() throws Exception {
         long began = System.nanoTime();
         String key = request(false);
@@ -139,7 +147,7 @@ final class BatchRun {
         return accepted.stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Requests a refund with its payment, again after a 429 or a 503. Returns its key. */
+    /** Requests the refund of a new payment, and returns the refund's operation key. */
     private String request(boolean bulk) throws Exception {
         String payment = newPayment();
         String json = """
@@ -150,7 +158,7 @@ final class BatchRun {
         return payment;
     }
 
-    /** Its id is also the key of its refund. */
+    /** Captures a payment at the fake Stripe. Its id also serves as the operation key of its refund. */
     private String newPayment() {
         String payment = "pi_" + numbers.incrementAndGet();
         stripe.capture(payment);
@@ -185,7 +193,10 @@ final class BatchRun {
         return servers.database.refundsOfBatch(batchId);
     }
 
-    /** Fails only if the cursor stands still. */
+    /**
+     * Waits until that counter of the table {@code batches} has reached the batch's last line. It times out only if the
+     * counter stops moving, so a file of any size can finish.
+     */
     private void awaitCursor(String cursor) throws Exception {
         while (servers.database.linesLeft(batchId, cursor) > 0) {
             long left = servers.database.linesLeft(batchId, cursor);

@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** One run: start, warm-up, the rounds, the crash. */
+/**
+ * One run of {@code ./refunds bench}. It starts each design as a contender, warms them up, measures throughput and
+ * latency in rounds, and finally kills them to count the refunds that they pay twice.
+ */
 final class Benchmark {
-    /** The product's rate limit and request limit. No contender gets more refunds a second. */
+    /** Refund Fence's limit for both its caller and its provider, set so high that no contender reaches it. */
     private static final int MOST_A_SECOND = 1000;
 
-    // Idle is less than a fifth of one core.
+    // The contenders count as idle when together they use less than a fifth of one core.
     private static final int IDLE_WINDOW_MILLIS = 200;
     private static final int IDLE_CPU_MILLIS = 40;
     private static final int IDLE_WITHIN_SECONDS = 3;
@@ -26,7 +29,7 @@ final class Benchmark {
     /** Each client keeps one refund open, so this is also the size of the backlog. */
     private static final int CLIENTS = 32;
 
-    /** For each contender and round. */
+    /** How many refunds are timed for each contender and round. */
     private static final int LATENCY_SAMPLES = 17;
 
     private static final int IN_FLIGHT_AT_KILL = 32;
@@ -52,7 +55,8 @@ final class Benchmark {
         for (int round = 0; round < options.rounds; round++) {
             servers.progress.say("round " + (round + 1) + " of " + options.rounds);
             for (int turn = 0; turn < loads.size(); turn++) {
-                // Backwards, so that what the product leaves running does not slow the workflow it is compared with.
+                // The contenders run in reverse order, so that Refund Fence's leftover background work does not slow
+                // the naive workflow, with which it is compared.
                 takeTurn(loads.get(Math.floorMod(round - turn, loads.size())), report);
             }
         }
@@ -67,13 +71,13 @@ final class Benchmark {
                 crash(report);
             }
         } finally {
-            // A failure in the last leg must not lose what was measured before it.
+            // The table is printed even if the crash test fails, so that the earlier measurements are not lost.
             System.out.println("\n" + report.text());
         }
         return report;
     }
 
-    /** The provider is the ledger, and no limit is in the way. */
+    /** The contenders' environment variables: the fake ledger as their provider, and limits that they do not reach. */
     private Map<String, String> settings() {
         return Map.of(
                 "REFUNDS_CLIENTS_SHOP_REQUESTSPERSECOND",
@@ -90,12 +94,15 @@ final class Benchmark {
                 "0s");
     }
 
-    /** Returns the number of refunds per contender. It is the same for all, because the JIT compiler counts invocations. */
+    /**
+     * Returns how many refunds each contender got. All get the same number and not the same time, because the JIT
+     * compiler counts invocations.
+     */
     private int warmUp() throws Exception {
         long began = System.nanoTime();
         int batch = 2 * CLIENTS;
-        // A single refund loads the classes first. Many at once would hold every connection meanwhile, and be
-        // rejected.
+        // A single refund goes first and loads the classes. A burst would hold every database connection during that
+        // loading, and requests would be rejected.
         for (Load load : loads) {
             load.keepBusy(load.prepare(1), 1, Long.MAX_VALUE);
             load.awaitFinished();
@@ -179,7 +186,7 @@ final class Benchmark {
                 .sum();
     }
 
-    /** Lets compilers and servers finish. What goes on for longer shows in {@link Figure#OTHERS_CPU}. */
+    /** Waits a few seconds for JIT compilers and servers to go idle. Later work shows in {@link Figure#OTHERS_CPU}. */
     private void awaitIdle() throws InterruptedException {
         long began = System.nanoTime();
         double before;
@@ -189,7 +196,10 @@ final class Benchmark {
         } while (cpuOf(any -> true) - before >= IDLE_CPU_MILLIS && Wait.secondsSince(began) < IDLE_WITHIN_SECONDS);
     }
 
-    /** They recover side by side: that is mostly waiting for time-outs, and is not timed. */
+    /**
+     * Kills each contender with calls in flight, restarts them, and counts the refunds that they pay again. They
+     * recover at the same time, because recovery is mostly waiting for time-outs and its duration is not measured.
+     */
     private void crash(Report report) throws Exception {
         for (Load load : loads) {
             load.killDuring(IN_FLIGHT_AT_KILL);

@@ -16,9 +16,9 @@ import java.util.Optional;
 /** The processes of one design, with its schema and its Temporal server. */
 final class Contender {
     private static final List<String> JVM = List.of(
-            // As much as Instance allows at most.
+            // The heap starts at the maximum that Instance sets, so it never grows during a measurement.
             "-Xms512m",
-            // Else compiler threads end, and take their processor time with them.
+            // Otherwise idle compiler threads end, and their CPU time can no longer be read from /proc.
             "-XX:-UseDynamicNumberOfCompilerThreads");
 
     private static final List<String> QUICK_COMPILER = List.of(
@@ -33,7 +33,7 @@ final class Contender {
     final Design design;
     final Optional<Temporal> temporal;
 
-    /** The first instance. */
+    /** The contender's first application process. */
     final Instance worker;
 
     private final Http http;
@@ -42,10 +42,10 @@ final class Contender {
     private final Map<String, String> environment = new HashMap<>();
 
     /**
-     * Starts it, without waiting until it is ready.
+     * Starts the contender, without waiting until it is ready.
      *
-     * @param settings the product's environment variables (docs/reference/settings.md) for its provider and its callers. The other
-     *     designs read the addresses from the same names.
+     * @param settings Refund Fence's environment variables (docs/reference/settings.md) for its provider and its
+     *     callers. The other designs read their addresses from the same variables.
      */
     Contender(Design design, Servers servers, Map<String, String> settings) {
         this.design = design;
@@ -69,7 +69,7 @@ final class Contender {
         environment.put(
                 "TEMPORAL_ADDRESS", temporal.map(server -> server.address).orElse(""));
         environment.put("REFUNDS_DB_URL", schema.url().replace(servers.mysql.where(), servers.databaseAddress));
-        // As the schema's owner, each makes its tables when it starts.
+        // Each contender logs in as the schema's owner, so that it can create its tables when it starts.
         environment.put("REFUNDS_DB_USER", schema.migrationUser());
         environment.put("REFUNDS_DB_PASSWORD", schema.migrationPassword());
         environment.put("REFUNDS_CLIENTS_SHOP_SECRETS_0", servers.secret);
@@ -89,7 +89,7 @@ final class Contender {
         return instance;
     }
 
-    /** Returns when the refund is accepted. Its key is also the id of its payment. */
+    /** Requests a refund of 15.00 EUR, and returns when it is accepted. {@code key} is also the id of its payment. */
     void request(String key) throws IOException, InterruptedException {
         String order = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
         http.post(worker.url() + "/v1/refunds", key, order);

@@ -58,7 +58,9 @@ final class CountedStripe implements AutoCloseable {
         LockSupport.parkNanos((isRefund ? REFUND : READ).toNanos());
     }
 
-    /** The environment variables that reach it. Time-outs and the contract keep their defaults. */
+    /**
+     * The environment variables that point a contender at this fake. Time-outs and the contract keep their defaults.
+     */
     Map<String, String> settings(int callsPerSecond) {
         Map<String, String> settings =
                 new HashMap<>(Map.of(ADDRESS, "" + stripe.address(), LIMIT, "" + callsPerSecond));
@@ -80,7 +82,10 @@ final class CountedStripe implements AutoCloseable {
         Wait.until("a webhook is acknowledged", 1000, () -> stripe.signed(event).postTo(webhooks, receiver) / 100 == 2);
     }
 
-    /** When each call between these two {@link System#nanoTime}s arrived, in seconds after the first of them, ascending. */
+    /**
+     * The arrival times of the calls between these two {@link System#nanoTime} values, ascending, in seconds after
+     * {@code from}.
+     */
     List<Double> calls(long from, long until) {
         return arrivals.stream()
                 .filter(time -> time - from >= 0 && until - time > 0)
@@ -93,7 +98,7 @@ final class CountedStripe implements AutoCloseable {
         return timesPaid.containsKey(key);
     }
 
-    /** How many refunds were made beyond the first of each key. */
+    /** Counts the duplicates: an operation key that was paid three times counts as two. */
     int paidTwice() {
         return timesPaid.values().stream().mapToInt(times -> times - 1).sum();
     }

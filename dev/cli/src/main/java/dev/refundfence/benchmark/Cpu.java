@@ -27,7 +27,7 @@ final class Cpu {
                 .findFirst();
     }
 
-    /** Of a JVM's compiler threads, on Linux. */
+    /** The CPU time of the JIT compiler's threads in that JVM. It is read from /proc, so it is NaN except on Linux. */
     static double ofCompiler(long pid) throws IOException {
         File[] threads = new File("/proc/" + pid + "/task").listFiles();
         if (threads == null) {
@@ -39,7 +39,8 @@ final class Cpu {
                 millis += ofCompilerThread(
                         Files.readString(thread.toPath().resolve("stat"), StandardCharsets.ISO_8859_1));
             } catch (IOException e) {
-                // Other threads may end while we read; the compiler's never do.
+                // A thread may end between the listing and the read. It can be skipped, because compiler threads never
+                // end.
                 if (thread.exists()) {
                     throw e;
                 }
@@ -48,7 +49,10 @@ final class Cpu {
         return millis;
     }
 
-    /** Fields 14 and 15 of proc_pid_stat(5). The second field is the name, which may hold spaces. */
+    /**
+     * The user and system time in one thread's {@code stat} line (fields 14 and 15 of proc_pid_stat(5)); 0 unless it is
+     * a compiler thread. Fields are counted from the end of the thread's name, which may contain spaces.
+     */
     static long ofCompilerThread(String stat) {
         String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return stat.contains(" CompilerThre")

@@ -11,9 +11,12 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** The benchmark's own connection. Every contender has the tables payments and refund_jobs. Thread-safe. */
+/**
+ * The benchmark's own database connection, with which it prepares payments and reads results. Every contender has a
+ * schema with the tables {@code payments} and {@code refund_jobs}. Thread-safe.
+ */
 final class Database {
-    /** A payment's provider, its account there and its id there, with # for our id. */
+    /** SQL values for a payment's provider, provider account and provider payment id. {@code #} stands for our id. */
     static final String AT_LEDGER = "'ledger', 'default', 'wallet/#'";
 
     static final String AT_STRIPE = "'stripe', 'acct_1/test', '#'";
@@ -25,7 +28,7 @@ final class Database {
         jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
     }
 
-    /** Payments of 50.00 EUR. Written directly, because registering payments is not what is measured. */
+    /** Inserts payments of 50.00 EUR directly, because registering payments is not part of the measurement. */
     synchronized void addPayments(Design design, String scope, String atProvider, List<String> ids) {
         String row = "('" + scope + "', '#', " + atProvider + ", 'EUR', " + CAPTURED + ", NOW(6))";
         jdbc.execute("INSERT INTO `" + design + "`.payments (scope, payment_id, provider, provider_account,"
@@ -33,9 +36,12 @@ final class Database {
                 + ids.stream().map(id -> row.replace("#", id)).collect(Collectors.joining(",")));
     }
 
-    /** Keeps the product's row of this refund for {@link #addCopies}. Throws unless the refund still waits for its first claim. */
+    /**
+     * Copies Refund Fence's row of this refund into a temporary table, as the template for {@link #addCopies}. Throws
+     * if a worker has already claimed the refund, because the copies must look like refunds that are still waiting.
+     */
     synchronized void keepAsTemplate(String key) {
-        // At this level, reading a row for a copy does not lock it.
+        // At READ COMMITTED, CREATE TABLE ... SELECT does not lock the row that it reads.
         jdbc.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
         jdbc.execute("CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + byKey(key));
         if (number("SELECT COUNT(*) FROM product.template WHERE attempt = 0") != 1) {
@@ -95,7 +101,7 @@ final class Database {
         return column("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }
 
-    /** How many of a batch's lines one of its cursors has not passed yet. {@code cursor}: a column of the table {@code batches}. */
+    /** The batch's lines that remain. {@code cursor} is the column {@code checked_lines} or {@code accepted_lines}. */
     long linesLeft(long batchId, String cursor) {
         return number("SELECT line_count - " + cursor + " FROM product.batches WHERE id = " + batchId);
     }
@@ -104,13 +110,16 @@ final class Database {
         return number("SELECT COUNT(*) FROM product.refund_jobs WHERE batch_id = " + batchId);
     }
 
-    /** The product's refunds in review, and its cases. */
+    /** Counts Refund Fence's refunds that ever went to manual review, plus its cases (questions for an operator). */
     long neededAPerson() {
         return number("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"
                 + " FROM product.refund_transitions WHERE to_state = 'manual_review'");
     }
 
-    /** A counter of the server, without this connection's share. Only differences mean anything. */
+    /**
+     * A MySQL status counter such as {@code Com_commit}, less what this connection has added. It counts from the
+     * server's start, so subtract an earlier reading.
+     */
     double counter(String name) {
         return (double)
                 (number("SHOW GLOBAL STATUS LIKE '" + name + "'") - number("SHOW SESSION STATUS LIKE '" + name + "'"));

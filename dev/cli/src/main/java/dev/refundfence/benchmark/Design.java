@@ -2,7 +2,7 @@ package dev.refundfence.benchmark;
 
 import java.util.Locale;
 
-/** The ways to carry out a refund that are compared. */
+/** The designs of a refund processor that the benchmark compares. */
 enum Design {
     PRODUCT("Refund Fence"),
     NAIVE("naive workflow"),

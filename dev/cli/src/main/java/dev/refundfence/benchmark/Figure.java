@@ -2,7 +2,7 @@ package dev.refundfence.benchmark;
 
 import java.util.Locale;
 
-/** The rows of the table, in order. */
+/** What the benchmark measures for each design: the rows of its table, in order. */
 enum Figure {
     THROUGHPUT("refunds a second", 1),
     REFUNDS("refunds a round", 0),

@@ -43,7 +43,10 @@ final class Load {
                 .toList();
     }
 
-    /** Keeps one unpaid refund per client until the keys or the time run out. Returns the keys that were used. */
+    /**
+     * Runs that many clients, each of which requests its next refund when the provider has paid its last one, until the
+     * keys or the seconds run out. Returns the keys that were used.
+     */
     List<String> keepBusy(List<String> keys, int clients, long seconds) throws Exception {
         long began = System.nanoTime();
         Queue<String> left = new ConcurrentLinkedQueue<>(keys);
@@ -60,7 +63,10 @@ final class Load {
         return used;
     }
 
-    /** Open loop: each request has its own thread and its planned time, from which its latency is counted. */
+    /**
+     * Requests five refunds a second, and records the time until each has succeeded. Each request has its own thread
+     * and is timed from its planned start, so a slow refund neither delays nor hides the next one.
+     */
     void sampleLatency(int count) throws Exception {
         List<String> keys = prepare(count);
         long began = System.nanoTime();
@@ -106,7 +112,7 @@ final class Load {
                 1000 * duplicates / calls);
     }
 
-    /** Until every refund so far has succeeded, and Temporal has caught up. */
+    /** Waits until every refund so far has succeeded, and Temporal lists all their workflows as completed. */
     void awaitFinished() throws Exception {
         Wait.until("all refunds of " + design + " have succeeded", 50, () -> database.succeeded(design) == requested);
         Wait.until(

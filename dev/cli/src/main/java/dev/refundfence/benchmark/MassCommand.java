@@ -23,7 +23,7 @@ import picocli.CommandLine.ParentCommand;
         },
         footer = {"%nWith 100,000 waiting:", "  ./refunds bench mass --refunds 100000 --over-http 2000 --seconds 60"})
 final class MassCommand implements Callable<Integer> {
-    // A backlog of a minute shows what the naive workflow does to other refunds.
+    // The naive workflow gets a smaller burst: a backlog of one minute already shows how it delays other refunds.
     private static final int NAIVE_REFUNDS = 1500;
     private static final int NAIVE_SECONDS = 10;
 

@@ -6,7 +6,10 @@ import dev.refundfence.benchmark.MassReport.Window;
 import java.util.Locale;
 import java.util.Map;
 
-/** Draws a mass refund as SVG: for each design, the provider's calls on the left and the probes' waiting times on the right. */
+/**
+ * Draws a mass refund as SVG. Each design gets two charts: the provider's calls a second on the left, and on the right
+ * how long each probe (a single refund or a return, timed during the burst) had to wait.
+ */
 final class MassPlot {
     private static final int LEFT = 50;
     private static final int RIGHT = 490;

@@ -48,7 +48,9 @@ final class MassReport {
         }
     }
 
-    /** What is timed beside the burst. */
+    /**
+     * The kinds of probe. A probe is a single refund, or the return of one, that is timed while the burst is waiting.
+     */
     enum Kind {
         SAME_CALLER(Row.SAME_CALLER, "single refund, same caller", "#0969da"),
         OTHER_CALLER(Row.OTHER_CALLER, "single refund, other caller", "#1a7f37"),
@@ -65,10 +67,20 @@ final class MassReport {
         }
     }
 
-    /** One timed wait, in seconds. {@code at} counts from the burst's start. Unless it is {@code done}, it was still waiting at the end. */
+    /**
+     * The result of one probe.
+     *
+     * @param at when it began, in seconds after the burst's start
+     * @param waited in seconds
+     * @param done false if it was still waiting when the measurement ended
+     */
     record Probe(Kind kind, double at, double waited, boolean done) {}
 
-    /** What was seen while the backlog stood. {@code calls}: when each reached the provider, in seconds from the start, ascending. */
+    /**
+     * The measured period of one design's burst.
+     *
+     * @param calls when each call reached the provider, in seconds after the burst's start, ascending
+     */
     record Window(int seconds, List<Double> calls, List<Probe> probes) {}
 
     private final Map<Design, Map<Row, String>> cells = new EnumMap<>(Design.class);
@@ -102,7 +114,10 @@ final class MassReport {
         }
     }
 
-    /** Each ten seconds count up to the limit, so that an excess in one stretch cannot make up for a standstill in another. */
+    /**
+     * Counts the calls, but at most what the limit allows in each ten seconds, so that an excess cannot hide a
+     * standstill. Example: at 25 calls a second, 500 calls in one interval and none in the next count as 250.
+     */
     private long callsWithinTheLimit(Window window) {
         int[] counts = new int[Math.ceilDiv(window.seconds(), STRETCH_SECONDS)];
         window.calls().forEach(time -> counts[time.intValue() / STRETCH_SECONDS]++);
@@ -141,12 +156,12 @@ final class MassReport {
         return Report.row(String.format(Locale.ROOT, "%-39s", title), cells.keySet(), cell);
     }
 
-    /** As SVG. */
+    /** The charts, as an SVG document. */
     String plot() {
         return MassPlot.of(windows, limit);
     }
 
-    /** Replaces these results in the page, and leaves the rest of it as it is. */
+    /** Replaces the mass refund's table in {@code docs/explanation/benchmark.md}, and its picture. */
     void write(Path docs) throws IOException {
         String image = "![Calls at the provider and waiting times, during the burst](../images/benchmark-mass.svg)";
         Report.replace(docs, "mass results", image + "\n\n" + text());

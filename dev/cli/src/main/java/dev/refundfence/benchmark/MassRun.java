@@ -29,15 +29,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * One contender's mass refund. A small burst runs to its end first: it warms the JVM up, shows what a refund costs, and leaves refunds
- * that can come back or be followed by a second one. Then the large burst is requested, and watched with probes beside it.
+ * Measures a mass refund at one contender. A small first burst runs to its end: it warms the JVM up, gives the number
+ * of SQL statements per refund, and leaves paid refunds that can later be returned or followed by a second refund. Then
+ * the large burst is requested. While its backlog is paid, probes time single refunds and returns.
  */
 final class MassRun {
     private static final int CLIENTS = 8;
     private static final int HISTORIES = 50;
     private static final int PAYMENTS_AN_INSERT = 5000;
 
-    // Each takes five calls at Stripe instead of two. There are enough to fill ten seconds, early in the burst.
+    // Refunds in the large burst that are their payment's second refund. Each takes five calls at Stripe instead of
+    // two, so they test whether the rate limit holds when refunds get more expensive. They begin early in the burst.
     private static final int SECOND_REFUNDS = 125;
     private static final int SECOND_REFUNDS_FROM = 250;
     private static final int MOST_RETURNS = 35;
@@ -45,7 +47,7 @@ final class MassRun {
     private static final int SECONDS_BETWEEN_SINGLES = 5;
     private static final int SECONDS_BETWEEN_RETURNS = 10;
     private static final int SECONDS_BETWEEN_REPORTS = 10;
-    // The last probes get this long to finish, with the backlog still standing.
+    // After the measured period, the last probes get this long to finish. The backlog is still there meanwhile.
     private static final int SECONDS_OF_GRACE = 10;
 
     private final Design design;
@@ -89,7 +91,8 @@ final class MassRun {
     }
 
     /**
-     * Measures into the report, and ends the contender. Returns whether no refund was paid twice, was lost or needed a person.
+     * Runs both bursts, adds the figures to the report, and kills the contender. Returns whether no refund was paid
+     * twice, was lost or needed a person.
      *
      * @param overHttp how many of the burst's refunds are requested. Those before them are copied into the database.
      * @param seconds how long to watch after the last request
@@ -121,7 +124,7 @@ final class MassRun {
     private void runFirstBurst(boolean keepTemplate) throws Exception {
         progress.say(design + ": a first burst of " + first.size() + " refunds, to its end");
         register(Http.SCOPE, first);
-        // A single refund loads the classes. Many at once would hold every connection meanwhile.
+        // A single refund goes first and loads the classes. A burst would hold every database connection meanwhile.
         request(Http.SCOPE, first.getFirst(), false);
         Wait.until("the first refund has succeeded", 100, () -> database.succeeded(design) == 1);
         double before = database.counter("Questions");
@@ -203,7 +206,7 @@ final class MassRun {
         return probes.stream().filter(probe -> !probe.isDone()).count();
     }
 
-    /** The probe that starts in this second of the burst. */
+    /** The probe that is due in this second of the burst, if any. */
     private Optional<Callable<Probe>> probeAt(int second, long began) {
         int returns = second / SECONDS_BETWEEN_RETURNS;
         if (second % SECONDS_BETWEEN_SINGLES == 2) {
@@ -216,7 +219,7 @@ final class MassRun {
         return Optional.empty();
     }
 
-    /** From the request until the refund is booked as succeeded. */
+    /** Times a single refund, from its request until it is recorded as succeeded. */
     private Probe single(Kind kind, String scope, int number, long began) throws Exception {
         Refund refund = refund(scope, number, 1500);
         register(scope, List.of(refund));
@@ -226,7 +229,7 @@ final class MassRun {
                 kind, began, asked, () -> stripe.hasPaid(refund.key()) && database.hasSucceeded(design, refund.key()));
     }
 
-    /** From the bank's return of a succeeded refund until the callers' API shows it. */
+    /** Times a return, from the moment when the bank returns a paid refund until the HTTP API shows it as returned. */
     private Probe returned(Refund refund, long began) throws Exception {
         long returned = System.nanoTime();
         stripe.giveBack(refund.payment(), nextUrl());
@@ -240,14 +243,15 @@ final class MassRun {
     private Probe await(Kind kind, long began, long since, Callable<Boolean> isDone) throws Exception {
         boolean done = isDone.call();
         while (!done && watching) {
-            // Ever more rarely, so that many waiting probes are no load. That adds at most 50 ms and 5 %.
+            // The longer a probe has waited, the more rarely it polls, so that many waiting probes cause no load. That
+            // adds at most 50 ms plus 5 % to the measured wait.
             Thread.sleep(50 + Math.round(50 * Wait.secondsSince(since)));
             done = isDone.call();
         }
         return new Probe(kind, (since - began) / 1e9, Wait.secondsSince(since), done);
     }
 
-    /** Requests them in order, as fast as they are accepted. Returns the seconds that it took. */
+    /** Requests the refunds in order, as fast as they are accepted. Returns the seconds that it took. */
     private double requestAll(List<Refund> refunds) throws Exception {
         long began = System.nanoTime();
         Queue<Refund> left = new ConcurrentLinkedQueue<>(refunds);
@@ -260,7 +264,6 @@ final class MassRun {
         return Wait.secondsSince(began);
     }
 
-    /** Repeats the request after a 429 or a 503, as a caller does. */
     private void request(String scope, Refund refund, boolean bulk) throws Exception {
         ObjectNode body = Http.JSON
                 .createObjectNode()
@@ -273,7 +276,10 @@ final class MassRun {
         accepted.add(refund.key());
     }
 
-    /** By the provider's records. A refund is lost if it was accepted, is not paid, and is not open in the database. */
+    /**
+     * Reports how many refunds the provider paid once, twice or not yet, and returns whether all is well. A refund
+     * counts as lost if it was accepted, is not paid, and is no longer open in the database.
+     */
     private boolean countMoney() {
         Set<String> unpaid = new HashSet<>(accepted);
         unpaid.removeIf(stripe::hasPaid);
@@ -292,7 +298,10 @@ final class MassRun {
         return stripe.paidTwice() == 0 && unpaid.isEmpty() && people == 0;
     }
 
-    /** Of the instance that has the most. The histogram follows a full garbage collection, and its last line has the total bytes. */
+    /**
+     * The largest live heap among the instances. {@code jcmd GC.class_histogram} runs a full garbage collection, and
+     * its last line has the total bytes.
+     */
     private double liveHeapMebibytes() throws IOException, InterruptedException {
         String jcmd = "" + Path.of(System.getProperty("java.home"), "bin", "jcmd");
         long most = 0;

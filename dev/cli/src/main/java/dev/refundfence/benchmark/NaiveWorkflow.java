@@ -26,14 +26,14 @@ public final class NaiveWorkflow {
     private static final int POLLERS = 16;
     private static final int SLOTS = 500;
 
-    /** One refund, from accepted to booked. */
+    /** The workflow of one refund. */
     @WorkflowInterface
     public interface Run {
         @WorkflowMethod
         void refund(Refund refund) throws Exception;
     }
 
-    /** Its activities. */
+    /** The workflow's three activities. */
     @ActivityInterface
     public interface Steps {
         void store(Refund refund) throws SQLException;
@@ -86,7 +86,8 @@ public final class NaiveWorkflow {
                         .setMaxConcurrentWorkflowTaskExecutionSize(SLOTS)
                         .setMaxConcurrentActivityExecutionSize(SLOTS)
                         .setMaxConcurrentLocalActivityExecutionSize(SLOTS)
-                        // A cold JVM can stall beyond the default second; a failed task would pay again.
+                        // A cold JVM can stall for longer than the default of one second. Temporal would then fail the
+                        // workflow task and run its local activities again, which pays twice.
                         .setDefaultDeadlockDetectionTimeout(STEP.toMillis())
                         .build());
         worker.registerWorkflowImplementationFactory(Run.class, () -> new ThreeSteps(local, limited));

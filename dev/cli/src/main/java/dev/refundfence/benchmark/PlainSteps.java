@@ -11,7 +11,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** A refund's steps in plain JDBC and HTTP. The writes may be repeated; the send relies on its idempotency key. Thread-safe. */
+/**
+ * A refund's steps for the three simpler designs, in plain JDBC and HTTP. The database writes are idempotent. A
+ * repeated send pays again unless the provider honours its idempotency key. Thread-safe.
+ */
 final class PlainSteps implements NaiveWorkflow.Steps {
     static final String BY_KEY = " WHERE operation_key = ?";
 
@@ -25,7 +28,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
         pool.setJdbcUrl(Baseline.setting("REFUNDS_DB_URL"));
         pool.setUsername(Baseline.setting("REFUNDS_DB_USER"));
         pool.setPassword(Baseline.setting("REFUNDS_DB_PASSWORD"));
-        // As the product's connections that write.
+        // The same settings as Refund Fence's pool for writes, so that the comparison is fair.
         pool.setMaximumPoolSize(30);
         pool.setAutoCommit(false);
         pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
@@ -64,7 +67,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
         return Baseline.usesStripe() ? sendToStripe(refund) : sendToLedger(refund);
     }
 
-    /** One call. The product reads the payment first, which takes a second call. */
+    /** Makes one request to Stripe. Refund Fence makes two, because it reads the payment first. */
     private String sendToStripe(Refund refund) throws IOException, InterruptedException {
         String form = "payment_intent=" + refund.payment() + "&amount=" + refund.amountMinor()
                 + "&metadata[operation_key]=" + refund.key();

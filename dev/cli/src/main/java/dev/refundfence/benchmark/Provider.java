@@ -12,7 +12,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A stand-in that speaks the ledger's protocol, pays every request whatever its key, and answers look-ups. Thread-safe. */
+/**
+ * The benchmark's fake provider, which speaks the ledger's HTTP protocol. It ignores idempotency keys and pays every
+ * request, so that each repeated send shows as a duplicate. Thread-safe.
+ */
 final class Provider {
     static final String SEND = "/ledger/v1/refunds";
     static final String LOOK_UP = "/ledger/v1/transactions/";

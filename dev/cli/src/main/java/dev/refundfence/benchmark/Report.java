@@ -31,7 +31,7 @@ final class Report {
         figures.forEach((figure, value) -> samples(figure, design).add(value));
     }
 
-    /** NaN if it was not measured. */
+    /** The median of that figure over the rounds; NaN if it was not measured. */
     double median(Figure figure, Design design) {
         return samples(figure, design).median();
     }
@@ -74,13 +74,13 @@ final class Report {
                 .max();
     }
 
-    /** Replaces the results in the page, and leaves the rest of it as it is. */
+    /** Replaces the main table in {@code docs/explanation/benchmark.md}, and its picture. */
     void write(Path docs) throws IOException {
         replace(docs, "results", "![The main rows of the table as bars](../images/benchmark.svg)\n\n" + text());
         Files.writeString(docs.resolve("images/benchmark.svg"), picture());
     }
 
-    /** Replaces what the benchmark's page has between the two comments that name this part. */
+    /** Replaces the text between the two HTML comments in the benchmark's page that mark this part's begin and end. */
     static void replace(Path docs, String part, String text) throws IOException {
         String begin = "<!-- " + part + " -->\n";
         String end = "<!-- end of " + part + " -->";

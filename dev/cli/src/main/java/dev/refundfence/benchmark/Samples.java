@@ -22,7 +22,7 @@ final class Samples {
                 : (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 
-    /** By nearest rank, so always a value that was measured. */
+    /** The nearest-rank percentile, which is always one of the measured values. */
     double percentile(int percent) {
         return sorted.isEmpty() ? Double.NaN : sorted.get(Math.max(0, Math.ceilDiv(percent * sorted.size(), 100) - 1));
     }

@@ -40,7 +40,7 @@ final class Temporal {
         client = connect(address);
     }
 
-    /** In milliseconds, with that of its database. */
+    /** The server's CPU time in milliseconds. For the production server it includes that of its own MySQL. */
     double cpu() {
         return processes.stream().mapToDouble(Cpu::of).sum();
     }
@@ -54,7 +54,10 @@ final class Temporal {
         return "refund/" + Http.SCOPE + "/" + key;
     }
 
-    /** The server updates its list of workflows in the background, and under load it falls behind. */
+    /**
+     * Whether the server lists that many workflows as completed and none as running. It updates the list in the
+     * background, and falls behind under load.
+     */
     boolean listsAsCompleted(int workflows) {
         return count("Running") == 0 && count("Completed") >= workflows;
     }
@@ -63,7 +66,9 @@ final class Temporal {
         return client.countWorkflows("ExecutionStatus = '" + status + "'").getCount();
     }
 
-    /** The means over this many histories, which are spread evenly across these refunds. */
+    /**
+     * The mean numbers of history events and billable actions of {@code count} workflows, spread evenly over the keys.
+     */
     Map<Figure, Double> sampleHistories(List<String> keys, int count) {
         double events = 0;
         double actions = 0;
@@ -76,7 +81,7 @@ final class Temporal {
         return Map.of(Figure.EVENTS, events / count, Figure.ACTIONS, actions / count);
     }
 
-    /** By the rules of https://docs.temporal.io/cloud/actions, as far as a refund's history shows them. */
+    /** Counts the actions that Temporal Cloud would bill for this history (https://docs.temporal.io/cloud/actions). */
     static int billableActions(List<HistoryEvent> history) {
         Set<Long> tasksWithLocalActivities = new HashSet<>();
         int actions = 0;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** Waiting for other processes and threads. */
 final class Wait {
-    /** Covers a cold start, a lease and an admission on a busy machine. */
+    /** Long enough for a JVM's cold start and for the recovery of a killed worker's refunds, on a busy machine. */
     static final Duration LIMIT = Duration.ofMinutes(3);
 
     private Wait() {}

@@ -147,7 +147,7 @@ final class CancelledEvent implements AutoCloseable {
     }
 
     /**
-     * Stripe's records beside a result file.
+     * The comparison of the batch's result file with what the fake Stripe has really paid.
      *
      * @param outcomes the file's lines by outcome
      * @param paidTwice Stripe's refunds beyond the first of each ticket

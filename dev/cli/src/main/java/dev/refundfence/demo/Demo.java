@@ -46,7 +46,7 @@ final class Demo implements Callable<Integer> {
     private static final String LEDGER_CLIENT = "refunds";
     private static final int REFUNDS = 60;
     private static final int TICKETS = 500;
-    // With fewer, the batch could end before the last fault.
+    // With fewer tickets, the batch could end before the demo has injected its last fault.
     private static final int FEWEST_TICKETS = 300;
 
     private static final String NEXT = """
@@ -104,7 +104,10 @@ final class Demo implements Callable<Integer> {
         return Objects.requireNonNullElse(refunds, mass ? TICKETS : REFUNDS);
     }
 
-    /** Runs it; returns whether the records agree and nothing is left open. {@code forPeople} adds two refunds for the desk. */
+    /**
+     * Runs the demo, and returns whether the records agree and nothing is left open. With {@code forPeople} it also
+     * leaves two refunds in manual review, for the user to decide at the desk.
+     */
     boolean run(PrintStream out, boolean forPeople) throws IOException {
         StackPlan plan = plan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
         if (mass) {
@@ -133,7 +136,7 @@ final class Demo implements Callable<Integer> {
                     "%nThe demo took %d s.%n",
                     Duration.ofNanos(System.nanoTime() - started).toSeconds());
             if (keep) {
-                // So that commands find this stack.
+                // Other ./refunds commands find the running stack through this file.
                 StackState.ofThisProcess(stack.addresses()).save(folder);
                 stayUp(stack, out);
             } else if (clean) {
@@ -158,7 +161,8 @@ final class Demo implements Callable<Integer> {
     }
 
     static StackPlan plan(Path folder) {
-        // A short lease and admission, so that refunds in flight are taken over within seconds of the kill.
+        // The lease and the admission time-out are short, so that the restarted application takes over the refunds in
+        // flight within seconds of the kill.
         return StackPlan.passing(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 

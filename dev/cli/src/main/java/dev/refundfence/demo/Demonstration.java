@@ -21,7 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Refunds a shop's orders through a faulty provider, kills the application half way, and compares three independent records.
+ * Requests a shop's refunds at a faulty provider, and kills the application half way. It then compares three
+ * independent records: what was requested, what the provider paid, and what the application booked.
  *
  * @param kill whether the application is killed and started again half way
  */
@@ -32,7 +33,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /**
-     * Runs it; returns whether the records agree and nothing is left open.
+     * Returns whether the three records agree and no refund is left open.
      *
      * @param paid all payments of the shop; only those that {@code orders} refer to are captured
      */
@@ -45,7 +46,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                         : Scenario.withoutKeys());
     }
 
-    /** The same with the faults that {@code plan} chooses for the payments. */
+    /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
     boolean run(List<RefundOrder> orders, List<PaidOrder> paid, Function<List<PaidOrder>, List<Scenario>> plan) {
         Set<String> wanted = orders.stream().map(RefundOrder::paymentId).collect(Collectors.toSet());
         List<PaidOrder> payments = paid.stream()
@@ -86,7 +87,10 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    /** Adds two refunds whose answers name a wrong amount: one waits for a decision, one for its approval. */
+    /**
+     * Leaves two refunds in manual review, because the provider reports a wrong amount for them. One waits for a
+     * decision, and the other for the approval of a proposed decision.
+     */
     void leaveTwoForPeople() {
         List<PaidOrder> payments = List.of(
                 new PaidOrder("pay-9001", "ledger", "shopper-9001/order-9001", 24_900, "EUR"),
@@ -156,7 +160,8 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 } else {
                     askAgain(reviewer.decideByTheTotal());
                 }
-                // On a busy machine that server can refuse a run's tasks for ever ("invalid history builder state").
+                // On a busy machine, Temporal's embedded test server can refuse a workflow run's tasks for ever
+                // ("invalid history builder state"). Restarting the workflows gets them going again.
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");
                     accepted.forEach(reviewer::unwedge);

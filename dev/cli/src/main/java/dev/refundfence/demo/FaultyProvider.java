@@ -7,15 +7,15 @@ import java.util.Map;
 /** The demo's provider. It captures payments, injects faults and reports which money really moved. */
 interface FaultyProvider {
 
-    /** Captures an order's payment. Idempotent. */
+    /** Captures the payment at the provider. Idempotent. */
     void take(PaidOrder order);
 
-    /** Whether it can be asked for a refund. */
+    /** Whether the provider can be asked what became of a refund. */
     default boolean hasLookUp() {
         return true;
     }
 
-    /** Whether it takes a key with each refund. */
+    /** Whether the provider accepts an idempotency key with each refund. */
     default boolean takesKeys() {
         return true;
     }

@@ -38,10 +38,12 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The story of docs/explanation/fencing.md. This thread is worker A: it runs the application's own four transactions, and stalls after
- * the second. The running application is worker B.
+ * Shows that the fence refuses a worker that wakes too late, as in docs/explanation/fencing.md. This thread is worker
+ * A: it claims a refund and sends it with the application's own classes, and stalls before it stores the reply. The
+ * running application is worker B, which takes the refund over.
  *
- * <p>A runs outside Temporal on purpose. Temporal usually drops a stalled worker's task before that worker reaches the fence.
+ * <p>Worker A runs outside Temporal on purpose. Temporal usually drops a stalled worker's task before that worker
+ * reaches the fence.
  */
 record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStream out) {
 
@@ -69,7 +71,7 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
     private boolean stallAndWake(Transactions database, RefundKey key) {
         ProviderGateway provider = provider();
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
-        // Or else B's dispatcher could take the refund between its acceptance and A's claim.
+        // Blocks worker B for five seconds. Otherwise it could take the refund between its acceptance and A's claim.
         records.useUpRateLimit(PAID.provider(), Duration.ofSeconds(5));
         var noLimits = new DailyLimits(Map.of());
         var intake = new RefundIntake(database, any -> provider.contract(), noLimits, Map.of(), null, request -> {});

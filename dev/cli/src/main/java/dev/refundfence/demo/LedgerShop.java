@@ -78,7 +78,7 @@ final class LedgerShop implements FaultyProvider {
 
     private record Plan(List<Map<String, Object>> faults) {}
 
-    /** After this the ledger declines the debit's refunds. */
+    /** Makes the debit final, so that the ledger declines its refunds from now on. */
     void settle(String debit) {
         post("/ledger/v1/settlements", "settles-" + debit, Map.of("ref_tx", debit));
     }
@@ -92,7 +92,7 @@ final class LedgerShop implements FaultyProvider {
 
     @Override
     public Map<String, Sum> movedByPayment(List<PaidOrder> orders) {
-        // A refund that was refused is an entry too, and moved nothing.
+        // The ledger also lists refused and returned refunds. Their refunded amount is 0.
         return refundsByPayment(orders, entry -> entry.refundedMinor() > 0);
     }
 

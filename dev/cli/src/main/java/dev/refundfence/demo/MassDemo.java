@@ -23,7 +23,7 @@ import org.springframework.web.client.RestClient;
 /** Refunds a {@link CancelledEvent} as one batch. It plays both operators, and reads the result as they would. Not thread-safe. */
 final class MassDemo {
 
-    /** When the application can be killed. */
+    /** The phases of a batch in which the demo can kill the application. */
     enum Phase {
         CHECK,
         ACCEPTANCE,
@@ -72,8 +72,9 @@ final class MassDemo {
     }
 
     /**
-     * The whole story. Returns whether Stripe has paid every line once, the result file says so, and nobody had to decide more than the
-     * story tells. Throws {@link IllegalStateException} if the batch stands still, or a kill has missed its phase.
+     * Runs the batch through kills, a pause and an empty balance at Stripe. Returns whether Stripe has paid every line
+     * once, the result file agrees, and operators had to do nothing beyond {@link #EXPECTED_ACTIONS}. Throws
+     * {@link IllegalStateException} if the batch stands still, or a phase ended before its kill.
      */
     boolean run(Set<Phase> kills, Path result) throws IOException {
         upload();
@@ -149,7 +150,8 @@ final class MassDemo {
     /** Returns whether Stripe got no further line of the batch while several single refunds were sent. */
     private boolean pauseAndResume() {
         post("/batches/" + id + "/pause", Map.of("reason", "the organiser is on the phone"));
-        // Sends that had passed their last check may still leave.
+        // A send that began just before the pause may still reach Stripe. One single refund gives such sends time to be
+        // recorded, before they are counted.
         sendSingle();
         long begun = records.sendsBegun(id);
         for (int i = 1; i < SINGLES_IN_THE_PAUSE; i++) {

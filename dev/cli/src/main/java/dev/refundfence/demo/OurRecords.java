@@ -54,12 +54,14 @@ final class OurRecords implements AutoCloseable {
         return counts("SELECT action, COUNT(*) FROM operator_actions GROUP BY action ORDER BY MIN(id)");
     }
 
-    /** Counts what operators have proposed or decided in reviews, and the cases that were opened for them. */
+    /**
+     * Counts the operators' resolutions of reviews, proposed or applied, plus the cases (questions for an operator).
+     */
     long resolutionsAndCases() {
         return count("review_resolutions") + count("cases");
     }
 
-    /** How many of a batch's lines one of its cursors has passed. {@code column}: of the table {@code batches}. */
+    /** The batch's progress in lines. {@code column} is {@code checked_lines} or {@code accepted_lines}. */
     long batchCursor(long batchId, String column) {
         return number("SELECT " + column + " FROM batches WHERE id = " + batchId);
     }
@@ -69,7 +71,7 @@ final class OurRecords implements AutoCloseable {
         return count("refund_jobs WHERE first_sent_at IS NOT NULL AND batch_id = " + batchId);
     }
 
-    /** Calls that were begun, by kind. */
+    /** Counts the provider calls that were begun, by kind: {@code send} or {@code reconcile}. */
     Map<String, Long> calls() {
         return counts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
     }
@@ -83,13 +85,15 @@ final class OurRecords implements AutoCloseable {
                 operationKey);
     }
 
-    /** The state of that refund. */
     String state(String operationKey) {
         return texts("SELECT state FROM refund_jobs WHERE operation_key = ?", operationKey)
                 .getFirst();
     }
 
-    /** The demo's only write: the application starts no call to that provider for this long, which must be at most ten seconds. */
+    /**
+     * Uses up the provider's rate limit, so that the application starts no call to it for this long (at most ten
+     * seconds). It is the only write of this class.
+     */
     void useUpRateLimit(String provider, Duration time) {
         jdbc.update(
                 "UPDATE provider_rate_limits SET paid_until = UTC_TIMESTAMP(6) + INTERVAL ? SECOND WHERE provider = ?",

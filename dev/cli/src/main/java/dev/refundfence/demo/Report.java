@@ -7,14 +7,15 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * The demo's result. It compares three independent records by payment: what was requested, what the provider paid, and what we booked.
+ * The demo's result. It compares three independent records: what was requested, what the provider paid, and what the
+ * application booked. Except for {@code states}, each map's key is the payment's id.
  *
- * @param payments currency by payment
- * @param asked accepted orders by payment
- * @param moved refunds at the provider by payment, without returned ones
- * @param returned returned refunds at the provider, by payment
- * @param booked refunds in our records by payment, without returned ones
- * @param states refunds by state
+ * @param payments each payment's currency
+ * @param asked the accepted refund requests
+ * @param moved the refunds that the provider paid, without returned ones
+ * @param returned the refunds whose money came back to the provider
+ * @param booked the refunds that the application booked, without returned ones
+ * @param states how many refunds are in each state
  */
 record Report(
         Map<String, String> payments,

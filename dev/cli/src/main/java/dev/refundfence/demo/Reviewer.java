@@ -20,7 +20,10 @@ import org.springframework.http.client.support.BasicAuthenticationInterceptor;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 
-/** Plays the second operator, so that the first, who is the user, may approve its proposal. */
+/**
+ * Plays the operators who decide the demo's manual reviews, through the operator API. It proposes as the second
+ * operator, so that the user can log in as the first one and approve.
+ */
 final class Reviewer {
 
     private final RestClient desk;
@@ -45,7 +48,7 @@ final class Reviewer {
 
     private List<Review> open() {
         Reviews open = desk.get().uri("/reviews").retrieve().body(Reviews.class);
-        // The list has cases too, which are about closed refunds or about payments.
+        // The list also has cases, which are questions about closed refunds or payments. The demo ignores them.
         return open == null
                 ? List.of()
                 : open.items().stream()
@@ -71,10 +74,11 @@ final class Reviewer {
     private record Proposed(long id, String status) {}
 
     /**
-     * Has two operators decide each review at a provider without keys, where the kill can stop a request that was about to leave.
-     * The demo's shop never refunds in the dashboard, so a total that has risen was ours.
+     * Decides each open review at a provider without idempotency keys, where the kill can stop a send that was about to
+     * leave. The demo's shop never refunds in the dashboard, so a rise of the payment's refunded total must be our
+     * refund, which is confirmed as paid. Without such evidence the refund is closed as unpaid.
      *
-     * @return a new order for each refund that they have ended unpaid
+     * @return for each refund that was closed as unpaid, a request to replace it under a new operation key
      */
     List<RefundOrder> decideByTheTotal() {
         List<RefundOrder> again = new ArrayList<>();
@@ -124,7 +128,10 @@ final class Reviewer {
         }
     }
 
-    /** Proposes to book the refund as ordered, if it is in review. The ledger's id of a refund is our provider key. */
+    /**
+     * Proposes to book the refund with its requested amount, if it is in review. The proposal must name the provider's
+     * id of the refund, which at the ledger is our provider key.
+     */
     void proposeBooking(RefundOrder order) {
         RefundKey key = new RefundKey(new Scope(order.scope()), new OperationKey(order.operationKey()));
         String refundId = ProviderKey.of(key, ProviderKey.MAX_LENGTH).value();
@@ -139,7 +146,7 @@ final class Reviewer {
                 .forEach(review -> resolve(review, resolution).toBodilessEntity());
     }
 
-    /** Gives the refund a new run, which is safe in any state. */
+    /** Restarts the refund's workflow, which is safe in any state. */
     void unwedge(RefundOrder order) {
         post(desk, "/refunds/{scope}/{key}/unwedge", Map.of("reason", "no progress"), order.scope(), order.operationKey())
                 .toBodilessEntity();
@@ -151,8 +158,8 @@ final class Reviewer {
                 "evidence", "the demo's list of injected faults",
                 "reason", "the provider answers correctly now");
         resolve(review, resolution)
-                // A webhook or a look-up has ended the review since it was listed. If it comes back, the next round
-                // sees it.
+                // A 409 means that a webhook or a look-up has ended the review since it was listed. If the review opens
+                // again, the next poll finds it.
                 .onStatus(HttpStatus.CONFLICT::isSameCodeAs, (request, changed) -> {})
                 .toBodilessEntity();
     }

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 /**
  * One kind of provider failure in the demo.
  *
- * @param faults as the ledger takes them ({@code docs/reference/ledger.md}, "Faults on request"); several are injected together
- * @param what its description in the report
- * @param then what becomes of the refund
+ * @param faults the faults that are injected together, in the JSON form of {@code docs/reference/ledger.md}
+ * @param what the failure, as the demo's report describes it
+ * @param then what becomes of the refund, for the same report
  */
 record Scenario(List<Map<String, Object>> faults, String what, String then) {
 
@@ -23,7 +23,8 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
     private static final int TOO_LATE_MILLIS = 4_000;
     private static final int HIDDEN_MILLIS = 8_000;
     private static final int AT_ONCE_MILLIS = 1;
-    // After the reply, and before the other refunds are closed.
+    // Long enough that the money comes back after the provider's reply, and short enough that the demo is still
+    // running.
     private static final int SOON_MILLIS = 5_000;
 
     private Scenario(Map<String, Object> fault, String what, String then) {
@@ -51,7 +52,9 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                         .toList();
     }
 
-    /** For a provider of which only a payment's total can be read. */
+    /**
+     * The scenarios for a provider without idempotency keys, where a look-up reads only the payment's refunded total.
+     */
     static List<Scenario> withoutKeys() {
         String told = "told by the rise of the payment's total";
         return List.of(
@@ -91,7 +94,8 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(3), "times", 1)),
                         "reply cut, and the money back at once",
                         "looked up, and never booked: failed"),
-                // A 502 replaces the reply, so at every n-th request it could keep one of the above from happening.
+                // The 502 has a payment of its own. At every n-th request it could replace the reply that one of the
+                // scenarios above needs.
                 new Scenario(
                         Map.of("do", "answer_502", "for_ref_tx", debits.get(4), "times", 1),
                         "\"502\" for what was carried out",
@@ -108,7 +112,10 @@ record Scenario(List<Map<String, Object>> faults, String what, String then) {
                 .toList();
     }
 
-    /** Stops the payment's refund for a person. A webhook or a successful look-up would end the review. */
+    /**
+     * Sends the payment's refund to manual review with a wrong amount. Its webhook is dropped and its look-ups find
+     * nothing, because either would end the review.
+     */
     static Scenario forPerson(PaidOrder payment) {
         return new Scenario(
                 List.of(

@@ -15,9 +15,9 @@ import java.util.List;
 final class ShopFiles {
 
     /**
-     * The payment of a line.
+     * The payment that a line of the file refunds.
      *
-     * @param providerPaymentId at the ledger: account and debit, with a slash between
+     * @param providerPaymentId at the ledger, the wallet and the debit, as in {@code shopper-1001/order-1001}
      */
     record PaidOrder(String paymentId, String provider, String providerPaymentId, long capturedMinor, String currency) {
 
@@ -48,7 +48,7 @@ final class ShopFiles {
                 .toList();
     }
 
-    /** Reads the refunds as orders of the caller {@code scope}. */
+    /** Reads each line as a refund request of the caller {@code scope}. */
     static List<RefundOrder> refunds(Path file, String scope) {
         return read(file).stream()
                 .map(line -> new RefundOrder(

@@ -29,7 +29,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The demo's shop at a provider's stand-in, into which it injects the faults of {@code docs/reference/ledger.md}, "Faults on request". */
+/**
+ * One of the fake providers as the demo's provider. It translates the demo's faults, which are written for the ledger
+ * ({@code docs/reference/ledger.md}), into the fake's own.
+ */
 final class StandInShop implements FaultyProvider, AutoCloseable {
 
     private record Fault(Map<String, Object> spec, AtomicLong struck) {
@@ -67,13 +70,15 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
     /** Adds this provider to the plan. The contract's waits are cut from minutes and hours to what a stand-in needs. */
     StackPlan addTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
-        // The demo's shop never refunds in the dashboard.
+        // The demo's shop never refunds in the provider's dashboard, so any rise of a refunded total is our refund.
         return (takesKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
                 .with(standIn.environment(name))
-                // What is hidden from the first look-up is looked for once more, and not sent again.
+                // The fault "hide" hides a refund from one look-up. A second look-up must find it, or it would be sent
+                // again.
                 .with(contract + "NOT_FOUND_TIMES", "2")
                 .with(contract + "POLLING", "2s")
-                // With the usual hour Mollie allows no resend, and a request that the kill stopped would need a person.
+                // With the default of one hour, Mollie's key expires before a resend is allowed. A send that the kill
+                // stopped would then need a person.
                 .with(contract + "MAX_IN_FLIGHT", "10s");
     }
 
@@ -119,7 +124,7 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
                 .toList();
     }
 
-    /** Each cent or yen of the example becomes a dollar, in minor units. */
+    /** Converts an amount into whole Taiwan dollars, in minor units. Example: 42.37 EUR becomes 4,237.00 TWD. */
     private static long inDollars(long minor, String currency) {
         return currency.equals("TWD") ? minor : minor * CENTS;
     }
@@ -129,7 +134,10 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
         return !(standIn instanceof StandInWithoutKeys);
     }
 
-    /** The example's refunds in euros. Equal ones of a payment differ by a cent, because Mollie makes the second wait an hour. */
+    /**
+     * The example's refunds in euros. Equal refunds of one payment are made to differ by a cent, because Mollie refuses
+     * the second of two equal refunds for an hour.
+     */
     private static List<RefundOrder> orders(List<RefundOrder> atTheLedger) {
         Map<List<Object>, Long> equal = new HashMap<>();
         List<RefundOrder> orders = new ArrayList<>();
@@ -166,7 +174,7 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
     }
 
     private synchronized void strike(String payment) {
-        // What is to happen to one payment would be lost behind a cut reply.
+        // A payment with faults of its own gets no others, because a cut reply could hide their effect.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
             requests++;

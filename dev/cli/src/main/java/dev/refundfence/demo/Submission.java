@@ -67,7 +67,10 @@ final class Submission implements AutoCloseable {
                 stack.client().secret());
     }
 
-    /** Submits all orders. {@code half} runs on another thread once half of them have a response, and ends before this returns. */
+    /**
+     * Submits all requests. {@code half} runs on another thread once half of them have a response, and has ended when
+     * this returns.
+     */
     Result submit(List<RefundOrder> orders, Runnable half) {
         Queue<RefundOrder> accepted = new ConcurrentLinkedQueue<>();
         Queue<String> refusals = new ConcurrentLinkedQueue<>();
@@ -109,7 +112,7 @@ final class Submission implements AutoCloseable {
 
     private Acceptance request(RefundOrder order, Future<?> atHalf) {
         for (int tries = 1; ; tries++) {
-            // An application that did not restart would leave each order to its time-outs, and hide why.
+            // If the restart half way has failed, every request would time out in turn and hide that cause.
             if (atHalf.state() == Future.State.FAILED) {
                 throw new IllegalStateException("what was to happen half way failed", atHalf.exceptionNow());
             }
@@ -120,7 +123,7 @@ final class Submission implements AutoCloseable {
             } catch (IllegalArgumentException malformed) {
                 return new Acceptance.Refused("body_invalid", String.valueOf(malformed.getMessage()));
             } catch (NoAnswerException e) {
-                // The order may or may not have been accepted, so it is repeated with the same key.
+                // The request may or may not have been accepted, so it is repeated with the same key.
                 if (tries == MAX_TRIES) {
                     throw e;
                 }

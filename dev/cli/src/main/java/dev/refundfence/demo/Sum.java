@@ -17,7 +17,7 @@ record Sum(long count, long minor) {
         return new Sum(count + 1, minor + amountMinor);
     }
 
-    /** Such as {@code 1,179.61 (9)}. Taiwan dollars are written without cents, unless there are any. */
+    /** The total and the count, such as {@code 1,179.61 (9)}. Whole Taiwan dollars are written without cents. */
     String show(String currency) {
         BigDecimal amount = BigDecimal.valueOf(minor, Money.decimals(currency));
         int decimals = currency.equals("TWD") && minor % 100 == 0 ? 0 : amount.scale();

@@ -60,7 +60,7 @@ final class TestPayment implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        // The ledger's own ids are shorter than ours, and the wallet's has a prefix.
+        // The id also becomes part of the wallet's name and of keys at the ledger, so it must be short and plain.
         if (!id.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}")) {
             throw new IllegalArgumentException("ID must be 1 to 40 letters, digits, dots, hyphens or underscores");
         }
@@ -73,8 +73,8 @@ final class TestPayment implements Callable<Integer> {
         var ledger = new LedgerShop(
                 Objects.requireNonNull(addresses.get("ledger")),
                 new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
-        // The ledger comes first, because it refuses a known id with another amount.
-        // A registration would take a higher amount for a further capture.
+        // The debit comes before the registration, because the ledger refuses a known id with another amount. The
+        // application would accept a higher amount as a further capture.
         ledger.take(new PaidOrder(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
         if (new HttpRefundClient(application, StackClient.SCOPE, LoginFile.clientSecret(LocalStack.folder()))
                         .register(payment)

@@ -27,10 +27,10 @@ public final class Child {
     /**
      * What to run.
      *
-     * @param name for messages
+     * @param name the program's name in messages
      * @param arguments the program and its arguments
-     * @param environment variables added to our own, of which it inherits none of the {@link ProductionVariables}
-     * @param log gets its standard output and error; appended to
+     * @param environment added to this JVM's environment, from which the {@link ProductionVariables} are removed first
+     * @param log the file to which its standard output and error are appended
      */
     public record Command(String name, List<String> arguments, Map<String, String> environment, Path log) {
         public Command {
@@ -38,7 +38,7 @@ public final class Child {
             environment = Map.copyOf(environment);
         }
 
-        /** Without the environment: it holds passwords. */
+        /** Omits the environment, which holds passwords. */
         @Override
         public String toString() {
             return name + " " + arguments;
@@ -58,7 +58,7 @@ public final class Child {
         this.loggedBefore = loggedBefore;
     }
 
-    /** Starts it; {@code grace} is how long it may take to end after SIGTERM before it is killed. */
+    /** Starts the process. {@code grace} is how long it may take to end after SIGTERM before it is killed. */
     public static Child start(Command command, Duration grace) {
         List<String> line = new ArrayList<>();
         // A separate session shields it from the terminal's Ctrl-C, so that children can be stopped in order.
@@ -90,7 +90,7 @@ public final class Child {
         run(command, Map.of(), log, atMost);
     }
 
-    /** The same with more environment variables. */
+    /** Runs a program to its end, with these additional environment variables. */
     static void run(List<String> command, Map<String, String> environment, Path log, Duration atMost) {
         Child child = start(new Command(command.getFirst(), command, environment, log), Duration.ofSeconds(5));
         if (child.await(atMost) != 0) {
@@ -110,7 +110,9 @@ public final class Child {
         return command.log();
     }
 
-    /** Why it failed: the first three errors that it logged; without any, its last line. */
+    /**
+     * The first three errors in the process's log, for a message about its failure; without any, the log's last line.
+     */
     String errors() {
         List<String> lines = Folders.lines(log(), loggedBefore);
         List<String> errors = lines.stream()

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Runs the database and Temporal of docker-compose.yml for {@code ./refunds up}, if Docker is available. */
 final class Compose {
-    /** The first time both images are pulled. */
+    /** The time limit for {@code docker compose up}, which downloads both images the first time. */
     private static final Duration UP = Duration.ofMinutes(10);
 
     private static final Duration DOWN = Duration.ofMinutes(2);
@@ -34,7 +34,7 @@ final class Compose {
             Folders.write(name, "refund-fence-up-" + Randoms.letters(8));
         }
         project = Folders.lines(name).getFirst();
-        // Not the project's .env, whose secrets belong to the stack that docker compose starts.
+        // The secrets go into a file of this stack. The project's .env belongs to a plain "docker compose up".
         variables = secrets(plan.folder().resolve("compose.env"), log);
         plan.ports().forEach((port, number) -> variables.put(port.setting(), "" + number));
     }
@@ -58,10 +58,11 @@ final class Compose {
         return Files.exists(folder.resolve(STARTED));
     }
 
-    /** Starts both; empty if that fails. */
+    /** Starts the database and Temporal; empty if that fails. */
     Optional<Servers> up(Progress progress) {
         progress.say("docker: compose brings up database and temporal (log " + log + ")");
-        // For a start that fails or is interrupted, and has no server to close.
+        // Removes the containers even if this start fails or is interrupted, when no server exists that could be
+        // closed.
         AtExit.add(() -> start("down").await(DOWN));
         Child up = start("up", "--detach", "--wait", "database", "temporal");
         if (up.await(UP) != 0) {

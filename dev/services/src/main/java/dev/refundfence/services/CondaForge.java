@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Programs from conda-forge, installed once under {@code .cache/conda-forge}. */
 public enum CondaForge {
     MYSQL("mysql-server", "mysqld"),
-    /** {@code mysql} and {@code mysqlbinlog} are in the same folder. */
+    /** MySQL's client programs. {@code mysql} and {@code mysqlbinlog} are in the same folder as {@code mysqldump}. */
     MYSQL_CLIENT("mysql-client", "mysqldump"),
     HELM("kubernetes-helm", "helm"),
     TEMPORAL("temporalio-cli", "temporal");
@@ -41,7 +41,9 @@ public enum CondaForge {
                 .orElseThrow(() -> new ServiceMissingException(NO_INSTALLER)));
     }
 
-    /** The program on the PATH, or else as {@link #program(Progress)} gives it. */
+    /**
+     * The program on the PATH if there is one. Otherwise it is installed from conda-forge; empty without an installer.
+     */
     public Optional<Path> find(Progress progress) {
         return Processes.onPath(program).or(() -> program(progress));
     }
@@ -49,7 +51,7 @@ public enum CondaForge {
     /**
      * Returns the program, installing it if necessary; empty if no installer is available.
      *
-     * @throws ServiceMissingException if the installation fails, or this platform has no lock
+     * @throws ServiceMissingException if the installation fails, or no checksums are pinned for this platform
      */
     Optional<Path> program(Progress progress) {
         Optional<Path> installer = Stream.of("micromamba", "mamba", "conda")
@@ -60,7 +62,7 @@ public enum CondaForge {
 
     Optional<Path> program(Progress progress, Path root, Optional<Path> installer) {
         List<String> pins = pins(PLATFORM);
-        // The folder depends on the pins, because a server may still be running from an older one.
+        // Each set of pinned versions gets its own folder, because a server may still be running from an older set.
         Path folder = root.resolve(packageName + "-" + Integer.toHexString(pins.hashCode()));
         // Test JVMs start side by side: one installs, the others wait for it.
         try (FolderLock lock = FolderLock.await(folder)) {
@@ -84,7 +86,10 @@ public enum CondaForge {
         }
     }
 
-    /** The package and all that it needs, as {@code .ci/pin} writes them. */
+    /**
+     * The pinned versions and checksums of the package and its dependencies, one a line, as {@code .ci/pin} writes
+     * them.
+     */
     List<String> pins(String platform) {
         String file = "/conda-forge/" + packageName + "." + platform + ".txt";
         try (InputStream lock = CondaForge.class.getResourceAsStream(file)) {
@@ -119,7 +124,8 @@ public enum CondaForge {
                         "" + file),
                 prefix.resolveSibling("install.log"),
                 Duration.ofMinutes(10));
-        // An installer may ignore our checksum. It records the channel's, with which it compared the download.
+        // An installer may ignore the checksums that we pass. But it verifies each download against the channel's
+        // checksum and records that in conda-meta, so comparing the record with our pin verifies the download.
         for (String pin : pins) {
             String build = pin.replaceFirst("==(.*)\\[build=(.*),.*", "-$1-$2");
             String sha256 = pin.replaceFirst(".*sha256=(.*)]", "\"sha256\": \"$1\"");

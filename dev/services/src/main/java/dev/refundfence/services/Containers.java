@@ -15,7 +15,7 @@ import org.testcontainers.utility.DockerImageName;
  * port on the loopback address, so that it keeps its address when a test kills and restarts it.
  */
 final class Containers {
-    // The same as in docker-compose.yml, which a test compares.
+    // docker-compose.yml names the same images; ComposeTest checks that.
     static final String MYSQL = "mysql:8.4.13@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
     static final String TEMPORAL =
             "temporalio/temporal:1.7.0@sha256:9c5b386d86bca59ba08f32ddc4c51287351c8c616b6a8359f03e96a585e137f4";
@@ -24,7 +24,10 @@ final class Containers {
 
     private Containers() {}
 
-    /** False also where an engine answers but Testcontainers cannot use it, for example because it may not download images. */
+    /**
+     * Whether Testcontainers can use Docker. That can be false although Docker runs, as when it may not download
+     * images.
+     */
     static boolean dockerRuns(Progress progress) {
         try {
             return DockerClientFactory.instance().isDockerAvailable();
@@ -34,7 +37,7 @@ final class Containers {
         }
     }
 
-    /** Empty without Docker, and for data that must be kept. */
+    /** Starts MySQL in a container. Empty without Docker, or if the data must outlive this JVM. */
     static Optional<DatabaseServer> mysql(Progress progress, DatabasePlace place) {
         if (place.kept() || !dockerRuns(progress)) {
             return Optional.empty();
@@ -50,7 +53,9 @@ final class Containers {
         return Optional.of(new DatabaseServer(address, ServerSource.DOCKER, run(container, address::answers)));
     }
 
-    /** The development server of Temporal's command-line tool; empty without Docker, and for data that must be kept. */
+    /**
+     * Starts Temporal's development server in a container. Empty without Docker, or if the data must outlive this JVM.
+     */
     static Optional<TemporalServer> temporal(Progress progress, TemporalPlace place) {
         if (place.keeping() == TemporalPlace.Keeping.FILE_WITH_UI || !dockerRuns(progress)) {
             return Optional.empty();

@@ -37,7 +37,7 @@ record DatabaseAddress(int port, String user, String password) {
         }
     }
 
-    /** Without the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "DatabaseAddress[" + hostAndPort() + ", " + user + "]";

@@ -7,25 +7,25 @@ import java.util.List;
 /**
  * The folder, port and durability of a database server that we start.
  *
- * @param folder everything it writes is under here; a kept folder keeps its schemas
+ * @param folder where the server writes its data and its log
  * @param port on the loopback address; 0 takes a free one
- * @param durable whether a confirmed COMMIT survives a power cut ({@code sync_binlog=1}, {@code innodb_flush_log_at_trx_commit=1}).
- *     Without it a test is several times faster, and the death of the server process alone still loses nothing ({@code 2}, not
- *     {@code 0}: that one was measured to lose thousands of confirmed commits)
+ * @param durable whether a confirmed COMMIT survives a power cut. Without that, tests are several times faster, and a
+ *     killed server process still loses nothing. This needs {@code innodb_flush_log_at_trx_commit=2}: with 0, a kill
+ *     was measured to lose thousands of confirmed commits.
  * @param kept whether a later run needs the data, which rules out a container of Testcontainers
  */
 public record DatabasePlace(Path folder, int port, boolean durable, boolean kept) {
-    /** Durable and kept, on a free port. */
+    /** A durable server on a free port, whose data a later run can use. */
     public static DatabasePlace kept(Path folder) {
         return new DatabasePlace(folder, 0, true, true);
     }
 
-    /** Durable as in production, but only for this run; on a free port. */
+    /** A server on a free port that flushes each commit as in production. Its data is needed only for this run. */
     public static DatabasePlace durable(Path folder) {
         return new DatabasePlace(folder, 0, true, false);
     }
 
-    /** For tests: commits are not flushed to the disk, on a free port. */
+    /** A server for tests, on a free port. It does not flush commits to the disk. */
     public static DatabasePlace relaxed(Path folder) {
         return new DatabasePlace(folder, 0, false, false);
     }

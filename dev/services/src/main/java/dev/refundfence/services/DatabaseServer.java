@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
  * can share one server. Thread-safe.
  */
 public final class DatabaseServer implements AutoCloseable {
-    /** User names may have 32 characters, of which the longest ending takes 8. The names need no quoting. */
+    /**
+     * A schema's name needs no quoting. It has at most 24 characters, because its user's name adds {@code _migrate},
+     * and MySQL allows 32.
+     */
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,23}");
 
     private final DatabaseAddress address;
@@ -34,8 +37,8 @@ public final class DatabaseServer implements AutoCloseable {
     }
 
     /**
-     * The one server that all tests of this JVM share, with its flushes relaxed; started by the first caller, stopped when the JVM
-     * ends. The choice is printed to standard output.
+     * The server that all tests of this JVM share. It does not flush commits. It is started at the first call and
+     * stopped when the JVM ends.
      */
     public static DatabaseServer shared() {
         return Shared.STARTED;
@@ -92,7 +95,6 @@ public final class DatabaseServer implements AutoCloseable {
         return product.toLowerCase(Locale.ROOT).startsWith("mariadb");
     }
 
-    /** Host and port, for messages. */
     public String where() {
         return address.hostAndPort();
     }
@@ -119,7 +121,7 @@ public final class DatabaseServer implements AutoCloseable {
         control.stop();
     }
 
-    /** Loaded at the first use only: no test that needs no database starts one. */
+    /** A lazy holder, so that the shared server starts only when a test asks for it. */
     private static final class Shared {
         static final DatabaseServer STARTED =
                 start(Progress.to(System.out), DatabasePlace.relaxed(Folders.temporary("refunds-database")));
@@ -152,7 +154,7 @@ public final class DatabaseServer implements AutoCloseable {
         return "CREATE USER IF NOT EXISTS '" + user + "'@'%' IDENTIFIED BY '" + Randoms.letters(24) + "'";
     }
 
-    /** Always set, because the user may exist from an earlier run with an unknown password. */
+    /** The statement that sets a password. It is always run, because the user may exist from an earlier run. */
     private static String password(String user, String password) {
         return "ALTER USER '" + user + "'@'%' IDENTIFIED BY '" + password + "'";
     }

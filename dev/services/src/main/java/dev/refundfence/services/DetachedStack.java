@@ -37,7 +37,7 @@ public final class DetachedStack {
             boolean alive = owner.isAlive();
             Optional<StackState> state = StackState.running(folder);
             List<String> lines = Folders.lines(log);
-            // Without the addresses, which our caller prints.
+            // The indented lines are the stack's addresses. They are skipped, because the command prints them itself.
             lines.stream()
                     .skip(printed)
                     .filter(line -> !line.matches(" {2}[a-z].*"))
@@ -55,7 +55,10 @@ public final class DetachedStack {
         }
     }
 
-    /** This JVM's class path with copies of the project's own jars, which the next build replaces. */
+    /**
+     * This JVM's class path, with the project's own jars replaced by copies. Otherwise the next build would overwrite
+     * them under the running process.
+     */
     private static String classPath(Path folder) {
         return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
                 .map(Path::of)
@@ -72,7 +75,7 @@ public final class DetachedStack {
         command.addAll(Processes.java(List.of("-Drefunds.home=" + Folders.home(), "-cp", classPath(folder))));
         command.addAll(arguments);
         try {
-            // No pipe to this JVM: the owner must outlive it.
+            // The owner gets no pipe to this JVM, because it must outlive this JVM.
             ProcessBuilder builder = new ProcessBuilder(command)
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))

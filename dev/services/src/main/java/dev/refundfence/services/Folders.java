@@ -58,7 +58,7 @@ public final class Folders {
         }
     }
 
-    /** A new one that is deleted when this JVM ends, after the services that use it. */
+    /** Creates a temporary folder. It is deleted when this JVM ends, after the services that use it have stopped. */
     public static Path temporary(String name) {
         try {
             Path folder = Files.createTempDirectory(name);
@@ -107,7 +107,7 @@ public final class Folders {
         return lines(file, 0);
     }
 
-    /** The same without the first bytes. */
+    /** The lines of a text file after its first {@code skipped} bytes. */
     static List<String> lines(Path file, long skipped) {
         try {
             byte[] all = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
@@ -120,7 +120,6 @@ public final class Folders {
         }
     }
 
-    /** The entries of a properties file. */
     static Properties properties(Path file) {
         try (Reader reader = Files.newBufferedReader(file)) {
             Properties properties = new Properties();

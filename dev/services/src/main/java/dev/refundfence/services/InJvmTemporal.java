@@ -33,7 +33,7 @@ final class InJvmTemporal implements ServerControl {
         return new TemporalServer("127.0.0.1:" + port, null, ServerSource.EMBEDDED, server);
     }
 
-    /** Without time skipping: our workflows wait for real databases and providers. */
+    /** Starts the test server with time skipping off, because our workflows wait for real databases and providers. */
     @Override
     public void start() {
         TestServicesStarter temporal = new TestServicesStarter(true, 0);
@@ -51,13 +51,14 @@ final class InJvmTemporal implements ServerControl {
     }
 
     /**
-     * On a port that no client knows, because after a restart the clients are already calling. If a workflow's start names an unknown search
-     * attribute, the test server (1.38) keeps a run without a history under that id, and the workflow can never be started again.
+     * Registers the search attributes through a temporary port, before the real port opens. After a restart, clients
+     * are already calling the real port. If one of them started a workflow with an attribute that is still unknown, the
+     * test server (1.38) would keep a run without a history, and that workflow id could never be started again.
      */
     private static void registerSearchAttributes(TestServicesStarter temporal) throws IOException {
         Server hidden = listen(temporal, 0);
         try {
-            // Real servers have this one built in.
+            // A real Temporal server has this attribute built in, but the test server does not.
             new TemporalProbe("127.0.0.1:" + hidden.getPort()).registerSearchAttributes("TemporalNamespaceDivision");
         } finally {
             hidden.shutdownNow();
@@ -87,7 +88,7 @@ final class InJvmTemporal implements ServerControl {
         return builder.build().start();
     }
 
-    /** For two faults of the test server (1.38) that show when a worker is killed. */
+    /** Rewrites requests to work around two bugs of the test server (1.38), which show when a worker is killed. */
     private static final class Workarounds implements ServerInterceptor {
 
         @Override
@@ -104,10 +105,11 @@ final class InJvmTemporal implements ServerControl {
 
         private static Object rewritten(Object request) {
             return switch (request) {
-                // A task in a dead worker's sticky queue never times out.
+                // A task in a dead worker's sticky queue never times out, so sticky queues are turned off.
                 case RespondWorkflowTaskCompletedRequest done ->
                     done.toBuilder().clearStickyAttributes().build();
-                // An update-with-start that is repeated under its request id throws a NullPointerException.
+                // Repeating an update-with-start with the same request id throws a NullPointerException, so each gets a
+                // new id.
                 case ExecuteMultiOperationRequest both -> {
                     ExecuteMultiOperationRequest.Builder again = both.toBuilder();
                     again.getOperationsBuilder(0)

@@ -19,12 +19,15 @@ final class InstalledDatabase {
             DatabasePlace template = MysqlProcess.template(
                     "mysql-" + Integer.toHexString(version(mysqld, place).hashCode()));
             MysqlProcess.initialise(place, template, () -> install(progress, mysqld, template));
-            // --no-defaults only counts as the first argument of all.
+            // mysqld accepts --no-defaults only as its first argument.
             return new MysqlProcess.Program(List.of("" + mysqld, "--no-defaults"), Map.of(), true);
         });
     }
 
-    /** Some systems install MariaDB as {@code mysqld}. It is initialised differently, so the search moves on to another source. */
+    /**
+     * The output of {@code mysqld --version}. Some systems install MariaDB under that name. It is initialised
+     * differently, so this then throws, and the next {@link ServerSource} is tried.
+     */
     private static String version(Path mysqld, DatabasePlace place) {
         Path log = place.folder().resolve("version.log");
         // The log may be from another mysqld that was tried before.

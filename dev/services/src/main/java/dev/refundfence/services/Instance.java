@@ -27,14 +27,12 @@ public final class Instance {
     private static final Duration STOP = Duration.ofSeconds(30);
 
     /**
-     * How to run it.
+     * How to run a Java service.
      *
-     * @param name for messages
-     * @param arguments of java: its options, {@code -jar} and a jar or a class path and a main class, and the program's arguments
-     * @param environment variables added to ours
-     * @param port where it serves
-     * @param managementPort where its health is
-     * @param log gets its output
+     * @param name the service's name in messages
+     * @param arguments everything after {@code java} on the command line
+     * @param environment added to this JVM's environment
+     * @param managementPort the port of its health endpoint
      */
     public record Recipe(
             String name,
@@ -59,7 +57,7 @@ public final class Instance {
             return new Recipe(name, arguments, own, port, management, log.resolveSibling(name + ".log"));
         }
 
-        /** Without the environment: it holds passwords. */
+        /** Omits the environment, which holds passwords. */
         @Override
         public String toString() {
             return name + " " + arguments;
@@ -92,7 +90,7 @@ public final class Instance {
     /** Starts it without waiting; see {@link #awaitReady}. */
     public synchronized void launch() {
         progress.say(recipe.name() + ": starting");
-        // A stack shares one machine.
+        // The heap is limited, because all services of a stack share one machine.
         List<String> command = Processes.java(List.of("-Xmx512m"));
         command.addAll(recipe.arguments());
         child = Child.start(new Child.Command(recipe.name(), command, recipe.environment(), recipe.log()), STOP);

@@ -30,7 +30,10 @@ public final class Jars {
         return Folders.home().resolve("ledger/target/ledger-exec.jar");
     }
 
-    /** The Java arguments that run the ledger's production jar with fault injection on its class path, from copies in the folder. */
+    /**
+     * The Java arguments that run the ledger's production jar with the fault injection jar on its class path. Both jars
+     * are first copied into the folder.
+     */
     static List<String> ledgerWithFaults(Path folder) {
         Path ledger = unpack(ledger(), folder);
         Path faults = copy(Folders.home().resolve("dev/ledger-faults/target/ledger-faults.jar"), folder);
@@ -52,7 +55,7 @@ public final class Jars {
         return snapshot(jar, folder, Jars::extract);
     }
 
-    /** As {@link #unpack}, for a plain jar. */
+    /** Copies a plain jar into the folder, so that a later build cannot replace it under a running JVM. */
     static Path copy(Path jar, Path folder) {
         return snapshot(
                 jar,
@@ -89,7 +92,10 @@ public final class Jars {
         }
     }
 
-    /** Atomic, also when two processes run it at once. */
+    /**
+     * Fills a temporary folder and renames it to {@code unpacked}, so that nobody sees a half-filled folder. If another
+     * process gets there first, its copy is used.
+     */
     private static void publish(Path jar, Path jars, Path unpacked, Transfer transfer) {
         try {
             Path half = Files.createTempDirectory(jars, "half");
@@ -108,7 +114,9 @@ public final class Jars {
         }
     }
 
-    /** Keeps the newest two, because a stack that is still stopping may run from the previous one. */
+    /**
+     * Deletes all but the two newest copies of a jar. A stack that is still stopping may run from the second newest.
+     */
     private static void deleteOlder(Path jars, String name) {
         try (Stream<Path> unpacked = Files.list(jars)) {
             unpacked.filter(build -> build.getFileName().toString().startsWith(name))

@@ -11,11 +11,10 @@ public final class LedgerCommand {
     private LedgerCommand() {}
 
     /**
-     * Runs it until it exits and returns its status.
+     * Runs the ledger until it exits, and returns its exit status.
      *
-     * @param folder of the stack whose database is used when {@code LEDGER_DB_URL} is not set
-     * @param arguments passed to the ledger
-     * @throws ServiceMissingException if its jar or a database is missing, or a running stack uses the folder
+     * @param folder the folder of the local stack, whose database is used if {@code LEDGER_DB_URL} is not set
+     * @throws ServiceMissingException if the ledger's jar or a database is missing, or another run uses the folder
      */
     public static int run(Progress progress, Path folder, List<String> arguments) throws InterruptedException {
         List<String> program = Jars.ledgerWithFaults(folder.resolve("ledger-command"));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class LoginFile {
     private LoginFile() {}
 
-    /** That of the stack in this folder. */
+    /** The path of the login file of the stack in this folder. */
     public static Path of(Path folder) {
         return folder.resolve("logins.properties");
     }
@@ -44,17 +44,17 @@ public final class LoginFile {
         return Folders.properties(of(folder)).getProperty("client." + StackClient.SCOPE, "");
     }
 
-    /** The signing secret of the ledger's only client, {@code refunds}. */
+    /** The secret that signs requests to the ledger, whose only caller is named {@code refunds}. */
     public static String ledgerSecret(Path folder) {
         return Folders.properties(of(folder)).getProperty("ledger.secret", "");
     }
 
-    /** The shell script that exports what a caller of the stack in this folder needs. */
+    /** The path of a shell script that exports the address and secrets that a caller of this stack needs. */
     public static Path ofCaller(Path folder) {
         return folder.resolve("caller.env");
     }
 
-    /** Writes {@link #ofCaller}. It also creates a schema for the example shop. */
+    /** Writes the script {@link #ofCaller}. It also creates a schema for the example shop, and exports its login. */
     public static void saveForCaller(Path folder, Stack stack) {
         Map<String, String> variables = new TreeMap<>(Map.of(
                 "REFUND_FENCE_URL", stack.applicationUrl(),

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A MySQL server that can replicate, be killed and be restored, for tests of failovers. Copies share its password. Not thread-safe. */
 public final class MysqlNode implements AutoCloseable {
-    /** Has all rights. */
+    /** The name of the server's administrator, who has all privileges. */
     public static final String USER = "node_admin";
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -33,7 +33,10 @@ public final class MysqlNode implements AutoCloseable {
         this.password = password;
     }
 
-    /** With a new data folder, and not started. Empty if neither the PATH nor conda-forge has a {@code mysqld}. */
+    /**
+     * Creates a server with a new data folder, but does not start it. Empty if neither the PATH nor conda-forge has a
+     * {@code mysqld}.
+     */
     public static Optional<MysqlNode> initialise(Progress progress) {
         return CondaForge.MYSQL.find(progress).map(mysqld -> {
             MysqlNode node = new MysqlNode(mysqld, Randoms.letters(24));
@@ -48,7 +51,7 @@ public final class MysqlNode implements AutoCloseable {
         });
     }
 
-    /** Another server with this one's data, not started. This one must not be running. */
+    /** Creates another server with a copy of this one's data, but does not start it. This one must not be running. */
     public MysqlNode copy() {
         MysqlNode copy = new MysqlNode(mysqld, password);
         Folders.copy(data(), copy.data());
@@ -56,12 +59,12 @@ public final class MysqlNode implements AutoCloseable {
         return copy;
     }
 
-    /** Gives it a new {@code server_uuid} at its next start. */
+    /** Makes the server generate a new {@code server_uuid} at its next start. */
     public void forgetIdentity() {
         Folders.delete(data().resolve("auto.cnf"));
     }
 
-    /** Sets further options for the next starts. */
+    /** Sets additional {@code mysqld} options for all later starts. */
     public void configure(List<String> more) {
         options = List.copyOf(more);
     }
@@ -91,7 +94,7 @@ public final class MysqlNode implements AutoCloseable {
         return command;
     }
 
-    /** Kills it, and keeps its data folder as it is then. The returned action kills it again and puts that folder back. */
+    /** Kills the server and copies its data folder. The returned action kills it again and restores that copy. */
     public Runnable killAndBackUp() {
         close();
         Path backup = Folders.temporary("refunds-backup").resolve("data");
@@ -103,7 +106,10 @@ public final class MysqlNode implements AutoCloseable {
         };
     }
 
-    /** Creates a schema with its users. Its URL names {@code routerPort}, which must lead to this server now. */
+    /**
+     * Creates a schema with its users. The schema's URL has {@code routerPort}, the port of a {@link Router} that must
+     * currently forward to this server.
+     */
     public SchemaAccess createSchema(String name, int routerPort) {
         try (DatabaseServer server = new DatabaseServer(address(routerPort), ServerSource.PATH, () -> {})) {
             return server.createSchema(name);
@@ -143,7 +149,7 @@ public final class MysqlNode implements AutoCloseable {
         return port;
     }
 
-    /** That of {@link #USER}. */
+    /** The password of {@link #USER}. */
     public String password() {
         return password;
     }

@@ -17,16 +17,18 @@ final class MysqlProcess implements ServerControl {
     private static final String ADMIN = "services_admin";
     private static final String INITIALISED = "initialised";
 
-    /** MySQL only. What is written survives the death of the server, though not that of the machine. */
+    /**
+     * Options that turn flushing off; MariaDB does not support them. Data then survives a killed server, but not a
+     * power cut.
+     */
     static final List<String> NO_FLUSHES =
             List.of("--innodb-flush-method=nosync", "--innodb-doublewrite=OFF", "--innodb-log-writer-threads=OFF");
 
     /**
-     * The program and what it needs to run.
+     * The server's program and what it needs to run.
      *
-     * @param command the program and the arguments that come before all others
-     * @param environment variables added to ours
-     * @param mysql whether it is MySQL; MariaDB does not support some of the options
+     * @param command the program and its first arguments
+     * @param mysql true for MySQL and false for MariaDB, which does not support some of the options
      */
     record Program(List<String> command, Map<String, String> environment, boolean mysql) {}
 
@@ -63,14 +65,14 @@ final class MysqlProcess implements ServerControl {
         }
     }
 
-    /** The folder for an empty database of this name, which all servers of the project start from. */
+    /** The folder in the cache that holds an empty database. New servers start from a copy of it. */
     static DatabasePlace template(String name) {
         return DatabasePlace.relaxed(Folders.createPrivate(Folders.cache().resolve("empty-databases/" + name)));
     }
 
     /**
-     * Gives the place a data folder, unless it has one. An installer takes seconds and a build starts many servers, so {@code install}
-     * runs only once, on the template, and each server gets a copy.
+     * Creates the server's data folder, unless it exists. An installation takes seconds and a build starts many
+     * servers, so {@code install} runs only once, on the template, and each server gets a copy.
      */
     static void initialise(DatabasePlace place, DatabasePlace template, Runnable install) {
         FolderLock alone = FolderLock.await(template.folder());
@@ -86,7 +88,7 @@ final class MysqlProcess implements ServerControl {
 
     private static void fillOnce(DatabasePlace place, Runnable fill) {
         if (!isInitialised(place.folder())) {
-            // An interrupted run may have left a part.
+            // An interrupted run may have left an incomplete folder.
             Folders.delete(data(place));
             fill.run();
             Folders.write(place.folder().resolve(INITIALISED), "");
@@ -105,7 +107,10 @@ final class MysqlProcess implements ServerControl {
         return place.folder().resolve("server.log");
     }
 
-    /** Each server needs its own, because a starting server deletes all temporary tables that it finds there. */
+    /**
+     * The option for the temporary folder. Each server needs its own, because a starting server deletes all temporary
+     * tables that it finds there.
+     */
     static String tmpdir(DatabasePlace place) {
         return "--tmpdir=" + Folders.create(place.folder().resolve("tmp"));
     }
@@ -158,17 +163,18 @@ final class MysqlProcess implements ServerControl {
                 tmpdir(place),
                 "--port=" + port,
                 "--bind-address=127.0.0.1",
-                // Relative to the data folder: the whole path may be longer than a socket's name can be.
+                // The socket's path is relative to the data folder, because an absolute path may be too long for a
+                // socket.
                 "--socket=mysql.sock",
                 "--pid-file=" + place.folder().resolve("server.pid"),
                 "--init-file=" + adminFile,
-                // Without it the users of 127.0.0.1 depend on what this machine calls that address.
+                // Otherwise the login of user@127.0.0.1 depends on the host name that this machine gives that address.
                 "--skip-name-resolve"));
         if (program.mysql()) {
             arguments.addAll(List.of("--mysqlx=OFF", "--performance-schema=OFF", "--secure-file-priv=NULL"));
             arguments.addAll(place.durable() ? List.of() : NO_FLUSHES);
         } else {
-            // Else MariaDB makes a new certificate at each start, for up to 15 s.
+            // Otherwise MariaDB generates a new certificate at each start, which takes up to 15 s.
             arguments.add("--skip-ssl");
         }
         arguments.addAll(place.serverOptions());
@@ -206,7 +212,7 @@ final class MysqlProcess implements ServerControl {
         }
     }
 
-    /** Linux provides the whole command line, other systems only the arguments. */
+    /** The process's command line. Linux provides all of it, and other systems only the arguments. */
     private static String commandLine(ProcessHandle process) {
         ProcessHandle.Info about = process.info();
         return about.commandLine().orElse("")

@@ -13,12 +13,15 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Free and busy ports on the loopback address. */
 public final class Ports {
-    // Below the range from which systems serve port 0 and outgoing connections (Linux: from 32768).
+    // This range lies below the one from which the system picks ports by itself (on Linux, from 32768).
     private static final int FIRST = 20_000;
     private static final int END = 32_768;
     private static final int TRIES = 100;
 
-    /** Holding the UDP port of the same number reserves a TCP port against our other JVMs, until this one ends. */
+    /**
+     * The UDP sockets that reserve the ports which this JVM has handed out. Our other JVMs skip a number whose UDP port
+     * is taken, while the TCP port stays free for the service.
+     */
     private static final List<DatagramSocket> RESERVED = new ArrayList<>();
 
     private Ports() {}

@@ -46,7 +46,7 @@ public final class Processes {
     }
 
     /**
-     * The delay between two polls of another process.
+     * Sleeps for the interval between two polls of another process.
      *
      * @throws ServiceMissingException if the thread is interrupted
      */

@@ -33,7 +33,7 @@ public final class ProductionVariables {
 
     private ProductionVariables() {}
 
-    /** Removes them from this modifiable environment, and returns their names, sorted. */
+    /** Removes the production variables from this modifiable environment, and returns their names, sorted. */
     static List<String> removeFrom(Map<String, String> environment) {
         List<String> names = namesIn(environment);
         names.forEach(environment::remove);
@@ -42,9 +42,10 @@ public final class ProductionVariables {
     }
 
     /**
-     * Removes them from {@link System#getenv}, and returns their names, sorted. Call it before any other thread reads the environment.
-     * Java has no API for this, so the JVM needs {@code --add-opens java.base/java.util=ALL-UNNAMED}, which the pom and the launcher give.
-     * A {@link ProcessBuilder} still passes the old variables on unless its {@code environment()} is called, so start services as a {@link Child}.
+     * Removes the production variables from {@link System#getenv}, and returns their names, sorted. Call it before any
+     * other thread reads the environment. Java has no API for this, so the JVM needs {@code --add-opens
+     * java.base/java.util=ALL-UNNAMED}, which the pom and the launcher give. A {@link ProcessBuilder} still passes the
+     * old variables on unless its {@code environment()} is called, so start services as a {@link Child}.
      *
      * @throws IllegalStateException if any is set and cannot be removed
      */
@@ -72,7 +73,10 @@ public final class ProductionVariables {
         }
     }
 
-    /** The variables that say that they are for tests, without the prefix: {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}. */
+    /**
+     * The settings that were given with the prefix {@code TEST_}, with that prefix removed. Example:
+     * {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}.
+     */
     static Map<String, String> forTests(Map<String, String> environment) {
         return environment.entrySet().stream()
                 .filter(variable -> variable.getKey().startsWith(FOR_TESTS))

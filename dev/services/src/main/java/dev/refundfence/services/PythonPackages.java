@@ -15,12 +15,12 @@ public final class PythonPackages {
     /**
      * Returns a Python with exactly these packages, cached between runs; empty if Python is not installed.
      *
-     * @param name of the folder in the cache
-     * @param pinned lines of a requirements file, with hashes; nothing else is installed, so those that they need are among them
+     * @param name the name of its folder in the cache
+     * @param pinned the lines of a requirements file, with hashes. They must include all dependencies.
      * @throws ServiceMissingException if the installation fails
      */
     public static Optional<Path> python(String name, List<String> pinned) {
-        // The folder depends on the pins, because pip does not check the hashes of installed packages.
+        // Each set of pinned versions gets its own folder, because pip does not check the hashes of installed packages.
         Path folder = Folders.cache().resolve(name + "-" + Integer.toHexString(pinned.hashCode()));
         Path installed = folder.resolve("installed.txt");
         Path python = folder.resolve("bin/python");

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Stands in for MySQL Router, a load balancer or a network. It forwards each new connection to one port of this machine, and leaves the
- * older ones where they are. Thread-safe.
+ * A TCP proxy that simulates MySQL Router, a load balancer or a slow network. It forwards each new connection to the
+ * current target port on this machine; open connections keep their old target. Thread-safe.
  */
 public final class Router implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
@@ -32,7 +32,10 @@ public final class Router implements AutoCloseable {
         target = port;
     }
 
-    /** While it is partitioned, no byte passes and neither side is told. What was sent meanwhile arrives afterwards. */
+    /**
+     * Simulates a network partition: no byte passes, and no connection is closed. What was sent meanwhile arrives when
+     * the partition ends.
+     */
     public void partition(boolean isPartitioned) {
         partitioned = isPartitioned;
     }
@@ -48,7 +51,7 @@ public final class Router implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** Returns when the listener is closed. */
+    /** Accepts connections until the listener is closed. */
     private boolean accept() {
         try {
             while (true) {
@@ -60,7 +63,7 @@ public final class Router implements AutoCloseable {
         }
     }
 
-    /** Returns whether both sides ended in order. The tests kill servers, so that is often not so. */
+    /** Forwards one connection until it ends. Returns false if it broke, which is normal when a test kills a server. */
     private boolean connect(Socket client) {
         clients.add(client);
         try (client;

@@ -1,13 +1,11 @@
 package dev.refundfence.services;
 
 /**
- * One schema and the two users that may use it.
+ * One schema and the logins of its two users.
  *
- * @param url JDBC address of the schema with the driver's settings that the fence depends on
- * @param migrationUser has all rights on this schema with grant option
- * @param migrationPassword its password
- * @param user the application's user: it has no rights until the migration grants them, table by table
- * @param password its password
+ * @param url the schema's JDBC URL, with the driver settings that the application requires
+ * @param migrationUser has all privileges on this schema, and may grant them
+ * @param user the application's user, who has no privileges until the migration grants them, table by table
  */
 public record SchemaAccess(String url, String migrationUser, String migrationPassword, String user, String password) {
 
@@ -21,7 +19,7 @@ public record SchemaAccess(String url, String migrationUser, String migrationPas
         migration.run(url, migrationUser, migrationPassword, user, password);
     }
 
-    /** Without the passwords. */
+    /** Omits the passwords. */
     @Override
     public String toString() {
         return "SchemaAccess[" + url + ", " + migrationUser + ", " + user + "]";

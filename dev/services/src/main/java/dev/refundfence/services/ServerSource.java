@@ -15,7 +15,7 @@ enum ServerSource {
     /** MariaDB from a Maven artifact, and Temporal's test server inside the JVM. They need only a JDK. */
     EMBEDDED("embedded");
 
-    /** Limits and orders the sources, as in {@code TEST_SERVERS=docker,conda-forge}. */
+    /** The environment variable that limits and orders the sources, as in {@code TEST_SERVERS=docker,conda-forge}. */
     static final String VARIABLE = "TEST_SERVERS";
 
     private final String word;
@@ -24,7 +24,7 @@ enum ServerSource {
         this.word = word;
     }
 
-    /** Those that {@link #VARIABLE} names; all if it is not set. */
+    /** The sources that the environment variable {@link #VARIABLE} names; all if it is not set. */
     static List<ServerSource> allowed() {
         return parse(System.getenv().getOrDefault(VARIABLE, ""));
     }

@@ -42,8 +42,10 @@ public final class Stack implements AutoCloseable {
     /**
      * Starts everything and waits until it is ready.
      *
-     * @param migrate makes the application's tables; the application is not given the password for that
-     * @throws ServiceMissingException if a service is not available or a port is taken; everything already started is stopped
+     * @param migrate creates the application's tables, because the application itself does not get the schema owner's
+     *     password
+     * @throws ServiceMissingException if a service is not available or a port is taken; everything already started is
+     *     stopped
      */
     public static Stack start(Progress progress, StackPlan plan, SchemaAccess.Migration migrate) {
         Stack stack = startWithoutApplication(progress, plan, migrate);
@@ -58,8 +60,9 @@ public final class Stack implements AutoCloseable {
     }
 
     /**
-     * For a caller that runs the application inside its own JVM, with {@link #applicationVariables}. The ledger is still starting when
-     * this returns, so that both can start side by side: call {@code ledger().awaitReady()} before using it.
+     * Starts everything but the application, for a test that runs it inside its own JVM with
+     * {@link #applicationVariables}. The ledger is still starting when this returns, so that both can start at the same
+     * time: call {@code ledger().awaitReady()} before using it.
      */
     public static Stack startWithoutApplication(Progress progress, StackPlan plan, SchemaAccess.Migration migrate) {
         Deque<Runnable> started = new ConcurrentLinkedDeque<>();
@@ -80,7 +83,8 @@ public final class Stack implements AutoCloseable {
         Folders.createPrivate(plan.folder());
         boolean kept = plan.temporal() == TemporalPlace.Keeping.FILE_WITH_UI;
         Optional<Compose> compose = kept ? Compose.prepare(progress, plan) : Optional.empty();
-        // Whatever holds a port is not ours. Example: a tunnel to a real Temporal server on port 7233.
+        // A server that already listens on one of our ports is never used, because it may be a real one. Example: a
+        // tunnel to a production Temporal server on port 7233.
         refuseBusyPorts(plan);
         Optional<Compose.Servers> containers = compose.flatMap(prepared -> prepared.up(progress));
         if (containers.isPresent()) {
@@ -97,8 +101,8 @@ public final class Stack implements AutoCloseable {
                 plan.port(StackPort.TEMPORAL),
                 plan.port(StackPort.TEMPORAL_UI),
                 plan.temporal());
-        // In parallel. Closing the executor waits for its tasks, so that after a failure every started server is
-        // stopped.
+        // Temporal and the database start in parallel. Closing the executor waits for Temporal's start, so that it is
+        // in the list of things to stop even if the database has failed.
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             var temporal = CompletableFuture.supplyAsync(
                     () -> {
@@ -147,7 +151,7 @@ public final class Stack implements AutoCloseable {
         return addApplication(Map.of());
     }
 
-    /** The same with some environment variables changed. */
+    /** Like {@link #addApplication()}, with these environment variables added or replaced. */
     public synchronized Instance addApplication(Map<String, String> changed) {
         // The first instance is number 1.
         Instance another = new Instance(
@@ -170,12 +174,12 @@ public final class Stack implements AutoCloseable {
         return ledger;
     }
 
-    /** The signing secret of the ledger's only client, {@code refunds}. */
+    /** The secret that signs requests to the ledger, whose only caller is named {@code refunds}. */
     public String ledgerSecret() {
         return settings.ledgerSecret;
     }
 
-    /** The logins for the review API. */
+    /** The logins for the desk and the operator API. */
     public StackOperators operators() {
         return settings.operators;
     }

@@ -6,18 +6,19 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The stack's only caller, as which {@code submit}, {@code get} and similar commands sign. Each start generates a new secret.
+ * The stack's only caller. {@code submit}, {@code get} and similar commands sign their requests as this caller. Each
+ * start generates new secrets.
  *
- * @param scope its name; without a dash, because it becomes part of an environment variable's name
+ * @param scope the caller's name; without a dash, because it becomes part of an environment variable's name
  * @param secret its signing secret
- * @param bearerKey what it may send in place of a signature
+ * @param bearerKey a key that it may send in place of a signature
  */
 public record StackClient(String scope, String secret, String bearerKey) {
 
     /** The caller's name. */
     public static final String SCOPE = "shop";
 
-    // Letters and digits are a byte each; a signing secret has at least 32.
+    // A signing secret needs at least 32 bytes.
     private static final int SECRET_LETTERS = 64;
 
     static StackClient fresh() {
@@ -33,7 +34,7 @@ public record StackClient(String scope, String secret, String bearerKey) {
         }
     }
 
-    /** Without the secrets. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return scope;

@@ -12,7 +12,7 @@ public record StackOperators(Operator first, Operator second) {
     /** An account at the review desk. */
     public record Operator(String name, String secret) {
 
-        /** Without the secret. */
+        /** Omits the secret. */
         @Override
         public String toString() {
             return name;

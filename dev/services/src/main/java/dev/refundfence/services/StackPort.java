@@ -20,17 +20,16 @@ public enum StackPort {
         this.usual = usual;
     }
 
-    /** The default port. */
     public int usual() {
         return usual;
     }
 
-    /** The environment variable that changes it. */
+    /** The environment variable that overrides this port, such as {@code STACK_LEDGER_PORT}. */
     public String setting() {
         return "STACK_" + name() + "_PORT";
     }
 
-    /** The usual ports, each changed by its setting. {@code 0} there takes a free one. */
+    /** The default ports, unless the environment overrides them. The value {@code 0} takes a free port. */
     public static Map<StackPort, Integer> fromEnvironment(Map<String, String> environment) {
         Map<StackPort, Integer> ports = new EnumMap<>(StackPort.class);
         for (StackPort port : values()) {
@@ -39,7 +38,7 @@ public enum StackPort {
         return ports;
     }
 
-    /** Free ports for everything: a second stack beside the usual one. */
+    /** A free port for each service, so that the stack can run beside another one. */
     public static Map<StackPort, Integer> free() {
         Map<StackPort, Integer> ports = new EnumMap<>(StackPort.class);
         for (StackPort port : values()) {

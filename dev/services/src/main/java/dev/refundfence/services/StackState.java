@@ -36,7 +36,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         return new StackState(owner.pid(), startOf(owner), addresses);
     }
 
-    /** The stack of that folder if its owner lives. */
+    /** The state of the stack in that folder; empty unless its owner process is alive. */
     public static Optional<StackState> running(Path folder) {
         return read(folder.resolve(FILE)).filter(state -> state.owner().isPresent());
     }
@@ -74,11 +74,15 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
         return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> startOf(process) == startedAt);
     }
 
-    /** On Linux in ticks since boot, because the JDK's start time shifts when the clock is set. */
+    /**
+     * The process's start time. On Linux it is in ticks since boot, because the JDK's value shifts when the clock is
+     * set.
+     */
     private static long startOf(ProcessHandle process) {
         try {
             String about = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
-            // The name in brackets may hold spaces; the start is the twentieth field behind it.
+            // The start time is the twentieth field after the process's name, which is in brackets and may contain
+            // spaces.
             return Long.parseLong(about.replaceFirst("(?s).*\\) ", "").split(" ", -1)[19]);
         } catch (IOException notThere) {
             return process.info().startInstant().map(Instant::toEpochMilli).orElse(0L);

@@ -132,7 +132,7 @@ public final class TemporalCluster implements AutoCloseable {
         child.awaitReady(port(node), PATIENCE, new TemporalProbe("127.0.0.1:" + port(node))::tryToRegisterNamespace);
     }
 
-    /** Of the node's frontend, on the loopback address. */
+    /** The port of the node's frontend service, on the loopback address. */
     public int port(int node) {
         return ports.get(node);
     }
@@ -146,7 +146,7 @@ public final class TemporalCluster implements AutoCloseable {
         Objects.requireNonNull(nodes.get(node)).freeze(frozen);
     }
 
-    /** Those of its nodes and of its database. */
+    /** The processes of the cluster's nodes and of its database. */
     public List<ProcessHandle> processes() {
         return Stream.concat(
                         nodes.values().stream().flatMap(node -> ProcessHandle.of(node.pid()).stream()),

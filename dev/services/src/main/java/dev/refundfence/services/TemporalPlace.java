@@ -3,21 +3,18 @@ package dev.refundfence.services;
 import java.nio.file.Path;
 
 /**
- * The folder, ports and storage of a Temporal server that we start.
+ * The folder, ports and storage of a Temporal server that we start. A port of 0 takes a free one.
  *
- * @param folder gets its log, and its database if it is kept
- * @param port on the loopback address; 0 takes a free one
- * @param uiPort of the web UI; 0 takes a free one
- * @param keeping whether workflows are persisted, and whether there is a UI
+ * @param folder where the server writes its log, and its database file if it has one
  */
 public record TemporalPlace(Path folder, int port, int uiPort, Keeping keeping) {
-    /** A workflow takes two to three times as long with a file as in memory. */
+    /** Where the server stores its workflows. With a file, a workflow takes two to three times as long as in memory. */
     public enum Keeping {
-        /** A file: workflows survive a restart. With the UI. */
+        /** Workflows are stored in a file and survive a restart. The web UI is on. */
         FILE_WITH_UI,
-        /** Memory: everything ends with the server. With the UI. */
+        /** Workflows are in memory and end with the server. The web UI is on. */
         MEMORY_WITH_UI,
-        /** Memory and no UI, for tests. */
+        /** Workflows are in memory, and the web UI is off. Tests use this. */
         MEMORY
     }
 

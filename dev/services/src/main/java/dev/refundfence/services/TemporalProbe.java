@@ -54,7 +54,10 @@ final class TemporalProbe {
         }
     }
 
-    /** Registers what is missing, one by one: a server refuses the whole list if it knows one of them already. */
+    /**
+     * Registers the refund search attributes and these further ones. It sends one request for each, because the server
+     * refuses a whole list if it already knows one of the names.
+     */
     void registerSearchAttributes(String... moreKeywords) {
         OperatorServiceStubs stubs = OperatorServiceStubs.newServiceStubs(
                 OperatorServiceStubsOptions.newBuilder().setTarget(address).validateAndBuildWithDefaults());

@@ -12,15 +12,15 @@ final class TemporalProcess implements ServerControl {
     private static final Duration START = Duration.ofSeconds(60);
 
     /**
-     * Settings that differ from the defaults. Without the first, each workflow step waits 50 ms. With one partition, a task queue's
-     * rate limit is applied evenly; only the benchmark's naive workflow has such a limit.
+     * The server's settings that differ from the defaults. Without the higher poll rate, each workflow step waits 50
+     * ms. A single partition applies a task queue's rate limit evenly, which the benchmark's naive workflow needs.
      */
     static final List<String> DYNAMIC_CONFIG = List.of(
             "history.transferProcessorMaxPollRPS=2000",
             "matching.numTaskqueueReadPartitions=1",
             "matching.numTaskqueueWritePartitions=1");
 
-    /** Fewer garbage collections for more memory, up to a limit. */
+    /** Settings of the Go runtime that trade memory, up to 2 GiB, for fewer garbage collections. */
     static final Map<String, String> ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
 
     private final Child.Command command;
@@ -47,7 +47,7 @@ final class TemporalProcess implements ServerControl {
                 "127.0.0.1:" + port, place.withUi() ? "http://127.0.0.1:" + uiPort : null, source, process);
     }
 
-    /** The arguments of the tool; with {@code uiPort} 0 the server has no UI. */
+    /** The arguments of the {@code temporal} command. With a {@code uiPort} of 0 the server has no UI. */
     static List<String> arguments(String ip, int port, int uiPort) {
         List<String> arguments = new ArrayList<>(List.of("server", "start-dev"));
         arguments.addAll(List.of("--ip", ip, "--port", "" + port, "--log-level", "error"));

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A running Temporal server that we started. It has the refund search attributes. Thread-safe. */
 public final class TemporalServer implements AutoCloseable {
-    /** Name and type of each search attribute; the same as in the workflow contract, which a test compares. */
+    /**
+     * The name and type of each search attribute that the refund workflow uses. A test compares them with the
+     * workflow's.
+     */
     public static final Map<String, String> SEARCH_ATTRIBUTES = Collections.unmodifiableMap(new TreeMap<>(Map.of(
             "RefundState", "Keyword",
             "RefundNextAction", "Keyword",
@@ -65,7 +68,10 @@ public final class TemporalServer implements AutoCloseable {
                 });
     }
 
-    /** The test server inside this JVM, whatever else is there: in memory, no UI, no list, no reset. {@code port} 0 takes a free one. */
+    /**
+     * Starts Temporal's test server inside this JVM, even if a real one is available. It has no UI, and cannot list or
+     * reset workflows. A {@code port} of 0 takes a free one.
+     */
     public static TemporalServer inJvm(int port) {
         return InJvmTemporal.startAt(Ports.orFree(port));
     }

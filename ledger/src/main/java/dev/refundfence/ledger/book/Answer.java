@@ -29,7 +29,7 @@ public record Answer(
         long refundedMinor,
         boolean replayed) {
 
-    /** A copy for the same entry after its status changed. */
+    /** The entry's result after a change of its status, with the balance and the refunded amount after that change. */
     Answer changed(Status now, long balanceNow, long refundedNow) {
         return new Answer(op, now, txId, refTx, accountId, amountMinor, currency, balanceNow, refundedNow, false);
     }

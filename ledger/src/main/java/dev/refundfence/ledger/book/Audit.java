@@ -76,7 +76,10 @@ public final class Audit {
                 .fetch(row -> difference("balance_minor of a wallet", row));
     }
 
-    /** A debit's refunded amount is the sum of what its refunds moved, and its reserved amount that of its pending refunds. */
+    /**
+     * Compares a stored total of each debit with the sum over its refunds. {@code refunded_minor} must equal what its
+     * refunds moved, and {@code pending_minor} the amounts of its pending refunds.
+     */
     private static List<Difference> sums(DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refunds) {
         Field<BigDecimal> recomputed = coalesce(sum(summed), inline(BigDecimal.ZERO));
         return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, stored, recomputed)
@@ -103,7 +106,9 @@ public final class Audit {
                 .fetch(row -> difference("settlements of a debit", row));
     }
 
-    /** Replaces a foreign key: a refund or settlement references a debit of the same wallet and currency. */
+    /**
+     * Finds refunds and settlements that reference no debit of the same wallet and currency. No foreign key does that.
+     */
     private static List<Difference> strayReferences(DSLContext sql) {
         return sql.select(
                         WALLET_TX.SCOPE, WALLET_TX.TX_ID, WALLET_TX.REF_TX, inline("no such debit of the same wallet"))
@@ -118,7 +123,7 @@ public final class Audit {
                 .fetch(row -> difference("ref_tx of an entry", row));
     }
 
-    /** Replaces a foreign key: an entry belongs to a wallet of the same currency. */
+    /** Finds entries that belong to no wallet of the same currency. No foreign key does that. */
     private static List<Difference> strayEntries(DSLContext sql) {
         return sql.select(
                         WALLET_TX.SCOPE,

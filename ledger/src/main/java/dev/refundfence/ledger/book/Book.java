@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Book {
 
-    /** A debit can arrive between a refund's check and its insert. Entries are never deleted, so the next try sees it. */
+    /**
+     * How often a booking is tried. A refund that finds no debit inserts a tombstone (a cancelled entry) under the
+     * debit's key. If the debit arrives in between, that insert fails, and the next try finds the debit.
+     */
     private static final int TRIES = 3;
 
     private final LedgerTransactions transactions;
@@ -25,23 +28,23 @@ public final class Book {
         this.transactions = transactions;
     }
 
-    /** Books the order with {@link Execution#AT_ONCE}. */
+    /** Books the request with {@link Execution#AT_ONCE}. */
     public Booked book(Order order) {
         return book(order, Execution.AT_ONCE);
     }
 
     /**
-     * Books the order, or returns the stored result if its key was used before.
+     * Books the request, or returns the stored result if its key was used before.
      *
      * @param execution when a refund moves its money; ignored for a replay
      * @throws Busy if rows stayed locked too long; nothing was booked
-     * @throws CommitUnknownException if the COMMIT was not acknowledged; send the same order again to learn what happened
+     * @throws CommitUnknownException if the COMMIT was not acknowledged; repeat the request to learn what happened
      */
     public Booked book(Order order, Execution execution) {
         Optional<Refusal> invalid = Rules.validate(order);
         if (invalid.isPresent()) {
-            // An invalid order is never booked, so an existing key belongs to another request. That conflict is
-            // reported first.
+            // An invalid request is never stored, so an entry under its key must come from a different request. That
+            // conflict is reported in preference to the validation error.
             return find(order.key()).isPresent() ? keyConflict(order) : new Booked.Refused(invalid.get());
         }
         for (int tries = 1; ; tries++) {
@@ -55,8 +58,8 @@ public final class Book {
                 if (earlier.isPresent()) {
                     return earlier.get();
                 }
-                // The duplicate was not this order's key: the debit arrived just before this refund inserted its
-                // tombstone.
+                // The duplicate key was not this request's own. The debit arrived just before this refund inserted a
+                // tombstone under the debit's key, so the refund is tried again.
                 if (tries == TRIES) {
                     throw duplicate;
                 }
@@ -132,7 +135,7 @@ public final class Book {
                         + " movement, or repeat the first request unchanged"));
     }
 
-    /** The result of booking an order. */
+    /** The result of booking a request. */
     public sealed interface Booked {
 
         /** The entry is stored, by this request or an earlier one with the same key. Business refusals are stored too. */
@@ -141,14 +144,13 @@ public final class Book {
         /** Another request held this key for longer than the lock wait. This request changed nothing. */
         record InProgress() implements Booked {}
 
-        /** The order is invalid; nothing was booked or stored. */
+        /** The request is invalid; nothing was booked or stored. */
         record Refused(Refusal refusal) implements Booked {}
     }
 
     /** The result of finishing or returning a refund. */
     public sealed interface Changed {
 
-        /** The change was applied. */
         record Made(Answer answer) implements Changed {}
 
         /** Nothing changed; {@code answer} is the refund's current state. */

@@ -23,8 +23,8 @@ final class Entries {
 
     // Placeholder: a settlement's wallet and amount come from its debit, which is read after the insert.
     private static final Movement MOVEMENT_PLACEHOLDER = new Movement("", 0, "");
-    // Placeholder: a tombstone needs a response when it is inserted, but the real one needs the wallet, which is
-    // locked later.
+    // A tombstone (see insertTombstone) must have a response when it is inserted. The real response has the wallet's
+    // balance, and the wallet is locked only afterwards.
     private static final String RESPONSE_PLACEHOLDER = "{}";
 
     private static final Field<LocalDateTime> NOW = DSL.field("UTC_TIMESTAMP(6)", SQLDataType.LOCALDATETIME);
@@ -72,7 +72,10 @@ final class Entries {
         };
     }
 
-    /** Reserves the key of a debit that has not arrived, so that the debit is cancelled when it does. */
+    /**
+     * Inserts a tombstone: a cancelled entry under the key of a debit that has not arrived. When that debit arrives, it
+     * gets this entry as its result and moves no money.
+     */
     void insertTombstone(EntryKey debit, Movement refund) {
         sql.insertInto(WALLET_TX)
                 .set(WALLET_TX.SCOPE, debit.scope())
@@ -100,7 +103,7 @@ final class Entries {
         write(seen.key(), seen.status(), answer);
     }
 
-    /** Also queues the webhook event, in the same transaction. */
+    /** Stores the result if the entry still has the status {@code before}, and queues its webhook event. */
     private void write(EntryKey key, Status before, Answer answer) {
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.ACCOUNT_ID, answer.accountId())
@@ -136,7 +139,10 @@ final class Entries {
         requireOneRow(rows, "debit", debit.key());
     }
 
-    /** Checks without a lock. The result only selects the code path; no decision about money depends on it. */
+    /**
+     * Whether the entry exists, read without a lock. That is safe: an existing entry is locked next, and a tombstone
+     * for a missing one fails on the primary key if the entry has appeared meanwhile.
+     */
     boolean exists(EntryKey key) {
         return sql.fetchExists(WALLET_TX, is(key));
     }

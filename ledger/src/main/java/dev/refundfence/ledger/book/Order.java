@@ -5,7 +5,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A request to book one entry. The key must identify the business operation: a key that contains a session or a time books twice. */
+/**
+ * A request to book one entry. Its key must identify the business operation. A key that contains a session id or a time
+ * differs in a retry, which is then booked a second time.
+ */
 public sealed interface Order {
 
     EntryKey key();
@@ -66,7 +69,7 @@ public sealed interface Order {
     }
 
     /**
-     * The wallet, amount and currency of an order.
+     * The wallet, amount and currency of a request.
      *
      * @param accountId the wallet, in the client's scope
      * @param amountMinor minor units; not yet validated

@@ -8,8 +8,9 @@ import java.util.Optional;
 import org.jooq.DSLContext;
 
 /**
- * Books one order inside one transaction. The lock order is always: own entry, debit, wallet. After a refusal the entry is still
- * inserted, so the transaction must be rolled back.
+ * Books one request inside one transaction. Rows are always locked in this order: the request's own entry, the debit,
+ * the wallet. After a {@link Booked.Refused} the request's entry is still inserted, so the transaction must be rolled
+ * back.
  */
 final class Posting {
 
@@ -25,7 +26,7 @@ final class Posting {
         this.movement = movement;
     }
 
-    /** Reserves the order's key first, and continues only if that succeeds. */
+    /** Reserves the request's key by inserting its entry, and continues only if that succeeds. */
     static Booked post(DSLContext sql, Order order, Execution execution) {
         if (!new Entries(sql).insert(order)) {
             return new Booked.InProgress();
@@ -79,8 +80,9 @@ final class Posting {
     }
 
     /**
-     * Cancels a debit that has not arrived by reserving its key with a tombstone. If the debit arrives concurrently, the primary key
-     * admits only one of them; if the debit wins, this transaction fails and is retried.
+     * Handles a refund whose debit has not arrived: it inserts a tombstone, a cancelled entry under the debit's key, so
+     * that neither moves money. If the debit arrives at the same time, the primary key admits only one of the two. If
+     * the debit wins, this transaction fails and is retried.
      */
     private Booked cancel(EntryKey debitKey) {
         entries.insertTombstone(debitKey, movement);
@@ -107,7 +109,7 @@ final class Posting {
             return new Booked.Refused(refusal.get());
         }
         Posting posting = new Posting(sql, order, debit.movement());
-        // Locked, so that the reported balance is the one right after this entry.
+        // The wallet is locked although nothing moves, so that the reported balance is the one right after this entry.
         long balance = posting.lockWallet().orElseThrow().balanceMinor();
         Status status = Rules.settle(debit);
         if (status == Status.OK) {

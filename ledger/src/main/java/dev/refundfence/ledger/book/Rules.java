@@ -137,7 +137,10 @@ final class Rules {
                 : refuse(Reason.REF_TX_INVALID, named(referenced.key()) + " is no debit; name the debit");
     }
 
-    /** A refusal and not a stored result, because the debit may still arrive. */
+    /**
+     * Refuses a settlement whose debit is unknown. The refusal is not stored under the key, because the debit may still
+     * arrive and the settlement can then be repeated.
+     */
     static Refusal unknownDebit(EntryKey debit) {
         return new Refusal(
                 Reason.REF_TX_UNKNOWN,

@@ -80,7 +80,7 @@ final class StateTable<S> {
         }
     }
 
-    /** What changes an entry or the debit that it references. */
+    /** The event that changes an entry's status or a debit's state. */
     enum Cause {
         /** A debit was requested. */
         DEBIT,
@@ -112,7 +112,7 @@ final class StateTable<S> {
         OPEN,
         /** Has booked or pending refunds; the rest can still be refunded. */
         REFUNDED,
-        /** Final. */
+        /** A settlement has made the debit final, so it cannot be refunded. */
         SETTLED
     }
 }

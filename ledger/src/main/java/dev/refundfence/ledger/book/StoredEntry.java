@@ -16,7 +16,10 @@ record StoredEntry(
         @Nullable String response,
         Totals totals) {
 
-    /** Whether the order repeats this entry's request. A tombstone has no hash and matches any debit. */
+    /**
+     * Whether the request repeats the one that created this entry. A debit that was cancelled before it arrived (a
+     * tombstone) has no hash, and matches any debit.
+     */
     boolean answers(Order order) {
         return requestHash == null ? order instanceof Order.Debit : requestHash.equals(order.hash());
     }
@@ -65,7 +68,7 @@ record StoredEntry(
             return new Totals(refundedMinor, pendingMinor, true);
         }
 
-        /** Meaningful only for a booked debit. */
+        /** The state that these totals give a debit. It has a meaning only for a debit with the status {@code OK}. */
         DebitState state() {
             if (settled) {
                 return DebitState.SETTLED;

@@ -41,7 +41,7 @@ public final class WebhookEvents {
         this.transactions = transactions;
     }
 
-    /** The events of that client, for its relay. */
+    /** One caller's events, for the task that delivers its webhooks. */
     public EventSource of(String scope) {
         return new ClientEvents(scope);
     }

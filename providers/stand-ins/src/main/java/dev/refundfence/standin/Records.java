@@ -15,12 +15,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** What a stand-in knows: the truth about the money. Amounts are in ISO 4217's minor units, and at Stripe in Stripe's. Thread-safe. */
+/**
+ * A fake provider's payments, refunds and disputes: what has really happened to the money, whatever its replies said.
+ * Amounts are in ISO 4217's minor units, and at Stripe in Stripe's. Thread-safe.
+ */
 public abstract class Records {
 
     record Payment(String id, long captured, String currency) {}
 
-    /** {@code references}: what the request gave it to carry, by the provider's field names. */
+    /** {@code references} holds the request's other fields, such as metadata, by the provider's field names. */
     record Refund(
             String id, String payment, long amount, Map<String, String> references, String status, Instant madeAt) {
 
@@ -33,7 +36,7 @@ public abstract class Records {
         }
     }
 
-    /** The provider's own words for a refund's status: the first for one that is paid, the others for one that is not. */
+    /** The provider's names for a refund's status: one for a paid refund, and several for a failed or returned one. */
     record Words(String paid, List<String> unpaid) {}
 
     /** The references of a refund that another system has made. */
@@ -62,7 +65,7 @@ public abstract class Records {
     /** Called under the lock whenever a refund is made or changes. */
     abstract void changed(Refund refund);
 
-    /** The same for a payment's dispute. */
+    /** Called under the lock whenever a payment's dispute is opened or changes. */
     abstract void disputed(Payment payment, String status);
 
     /** The status in which a refund starts. */
@@ -70,7 +73,7 @@ public abstract class Records {
         return words.paid();
     }
 
-    /** Adds a payment. */
+    /** Adds a captured payment. */
     public synchronized void capture(String payment, long captured, String currency) {
         payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
     }
@@ -112,7 +115,7 @@ public abstract class Records {
         add(payment, amount, Map.of(), usualStatus());
     }
 
-    /** Sets the status of all of this payment's refunds, in the provider's word. */
+    /** Sets the status of all of this payment's refunds. {@code status} is the provider's name for it. */
     public synchronized void setStatus(String payment, String status) {
         replaceRefunds(payment, refund -> refund.as(status));
         of(payment).forEach(this::changed);
@@ -123,7 +126,10 @@ public abstract class Records {
         setStatus(payment, words.unpaid().getFirst());
     }
 
-    /** Gives the whole payment a dispute, with the provider's word for its status. It can still be refunded here. */
+    /**
+     * Opens or changes a dispute of the whole payment; {@code status} is the provider's name for it. The fake still
+     * accepts refunds of the payment.
+     */
     public synchronized void dispute(String payment, String status) {
         disputes.put(payment, status);
         if (payments.containsKey(payment)) {
@@ -131,7 +137,7 @@ public abstract class Records {
         }
     }
 
-    /** Moves the provider's clock, by which it forgets keys and tokens. */
+    /** Moves the provider's clock forward, so that idempotency keys and access tokens expire. */
     public synchronized void passTime(Duration time) {
         passed = passed.plus(time);
     }
@@ -206,7 +212,7 @@ public abstract class Records {
         return clock.instant().plus(passed);
     }
 
-    /** As Adyen and PayPal write a time: in whole seconds, with the offset of their own zone. */
+    /** Formats a time as Adyen and PayPal do: in whole seconds, with the offset of their own time zone. */
     static String localTime(Instant time, String zone) {
         return DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx", Locale.ROOT)
                 .format(time.atZone(ZoneId.of(zone)));

@@ -1,10 +1,10 @@
 package dev.refundfence.standin;
 
 /**
- * A stand-in's reply.
+ * A fake provider's HTTP reply.
  *
- * @param status zero if the connection is closed without one
- * @param replayed whether it is the stored reply to an earlier request
+ * @param status the HTTP status; zero if the connection is closed without a reply
+ * @param replayed whether it is the stored reply to an earlier request with the same idempotency key
  */
 public record Reply(int status, String body, boolean replayed) {
 

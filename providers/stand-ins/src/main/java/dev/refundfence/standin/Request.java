@@ -35,12 +35,15 @@ public record Request(String method, String path, Map<String, String> query, Map
                 new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
     }
 
-    /** Empty if it is missing. */
+    /** The value of the header with this lower-case name; empty if it is missing. */
     public String header(String name) {
         return headers.getOrDefault(name, "");
     }
 
-    /** The path's part with that index, counted from 1; empty if it has fewer. */
+    /**
+     * A segment of the path, counted from 1; empty if there is none. Segment 2 of {@code /v1/refunds} is
+     * {@code refunds}.
+     */
     String part(int index) {
         String[] parts = path.split("/", -1);
         return index < parts.length ? parts[index] : "";

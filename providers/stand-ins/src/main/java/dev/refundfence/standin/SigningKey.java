@@ -26,12 +26,12 @@ public final class SigningKey {
 
     SigningKey() {}
 
-    /** In PEM. */
+    /** The key's certificate, in PEM format. */
     public String certificate() {
         return certificate;
     }
 
-    /** SHA256withRSA, in Base64. */
+    /** The text's SHA256withRSA signature, in Base64. */
     public String sign(String text) {
         try {
             Signature signature = Signature.getInstance("SHA256withRSA");

@@ -31,12 +31,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider on this machine, written from its documentation. It keeps payments, refunds and keys, sends signed webhooks, and misbehaves on
- * request. A test against it checks our reading of that documentation, not the provider. Thread-safe.
+ * A fake payment provider: a local HTTP server, written from the provider's documentation. It keeps payments, refunds
+ * and idempotency keys, sends signed webhooks, and injects faults when a test asks for them. A test against it checks
+ * our reading of that documentation, not the real provider. Thread-safe.
  */
 public abstract class StandIn extends Records implements AutoCloseable {
 
-    /** The providers that have one, and that take a key. The others are {@link StandInWithoutKeys#PROVIDERS}. */
+    /** The faked providers that accept idempotency keys. The others are {@link StandInWithoutKeys#PROVIDERS}. */
     public static final List<String> NAMES = List.of("stripe", "adyen", "paypal", "mollie");
 
     /** What goes wrong with one request for a refund. */
@@ -53,7 +54,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
         KEY_IN_USE
     }
 
-    /** A promise that the provider breaks for every request. */
+    /** A way in which the fake can break the provider's contract, for every request. */
     public enum Breach {
         REFUSES_CREDENTIALS,
         REFUNDS_A_HUNDREDFOLD,
@@ -76,7 +77,9 @@ public abstract class StandIn extends Records implements AutoCloseable {
         NOT_FOUND
     }
 
-    /** A request for a refund. {@code currency}: empty if it names none. */
+    /**
+     * A parsed request for a refund. {@code key} is its idempotency key. It and {@code currency} are empty if missing.
+     */
     record Order(String payment, String key, long amount, String currency, Map<String, String> references) {}
 
     private record Stored(Order order, Reply reply, Instant until) {}
@@ -124,18 +127,21 @@ public abstract class StandIn extends Records implements AutoCloseable {
         };
     }
 
-    /** The settings under {@code refunds.providers.<name>} that reach it, besides {@code base-url}. */
+    /**
+     * The settings under {@code refunds.providers.<name>} that an adapter needs for this fake, besides
+     * {@code base-url}.
+     */
     public abstract Map<String, String> settings();
 
-    /** The webhook with that event's body, as it is sent now. */
+    /** Signs an event's body as the provider would now, and returns the webhook. */
     public abstract Webhook signed(String event);
 
     abstract boolean isAuthenticated(Request request);
 
-    /** Null if it is no request for a refund. */
+    /** Parses a request for a refund; null for any other request. */
     abstract @Nullable Order order(Request request);
 
-    /** Carries the order out or refuses it. */
+    /** Makes the refund or refuses it, by the provider's rules. */
     abstract Reply execute(Order order);
 
     /** The reply to the request that has made this refund. */
@@ -146,17 +152,17 @@ public abstract class StandIn extends Records implements AutoCloseable {
 
     abstract Reply error(Refusal refusal);
 
-    /** Whether a repeated key gets this reply again. */
+    /** Whether this reply is stored under the request's idempotency key, so that a repeated request gets it again. */
     boolean isStored(Reply reply) {
         return reply.status() < 300;
     }
 
-    /** What a repeated key gets. */
+    /** The reply to a request with a known idempotency key. {@code first} is the stored reply. */
     Reply replay(Order order, Reply first) {
         return new Reply(first.status(), first.body(), true);
     }
 
-    /** The reply to every request during a lock-out; null if there is none. */
+    /** The reply to every request while the provider has locked the merchant out; null at any other time. */
     @Nullable
     Reply lockedOut() {
         return null;
@@ -166,7 +172,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
         return "application/json";
     }
 
-    /** The last step of each constructor. */
+    /** Starts serving. Each subclass calls it at the end of its constructor, when its fields are initialised. */
     final void listen() {
         server.createContext("/", this::serve);
         server.start();
@@ -176,7 +182,10 @@ public abstract class StandIn extends Records implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** The application's environment variables that reach it under that name, with the waits for a look-up cut from minutes and hours. */
+    /**
+     * The environment variables that configure this fake as the application's provider {@code name}. They cut the
+     * contract's waits between look-ups from minutes and hours to less than a second.
+     */
     public Map<String, String> environment(String name) {
         Map<String, String> all = new HashMap<>(settings());
         all.put("base-url", address().toString());
@@ -206,7 +215,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
         faults.computeIfAbsent(payment, any -> new ArrayDeque<>()).addAll(List.of(next));
     }
 
-    /** From now on it breaks this promise. */
+    /** From now on the fake breaks its contract in this way. */
     public void commit(Breach breach) {
         breaches.add(breach);
     }
@@ -221,7 +230,10 @@ public abstract class StandIn extends Records implements AutoCloseable {
         observer = listener;
     }
 
-    /** New refunds of this payment start in this status, in the provider's word, and not as paid. */
+    /**
+     * New refunds of this payment start in this status instead of as paid. {@code status} is the provider's name for
+     * it.
+     */
     public synchronized void setInitialStatus(String payment, String status) {
         firstStatus.put(payment, status);
     }
@@ -256,7 +268,10 @@ public abstract class StandIn extends Records implements AutoCloseable {
         hidden.put(payment, lists);
     }
 
-    /** Runs the action once, just before the reply to the next refund request for this payment, or at Stripe to its next listing. */
+    /**
+     * Runs the action once, after the next refund request for this payment was executed and before its reply is sent.
+     * At Stripe, a request that lists the payment's refunds triggers it too.
+     */
     public void beforeAnswering(String payment, Runnable action) {
         beforeReply.put(payment, action);
     }
@@ -266,7 +281,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
         keys.clear();
     }
 
-    /** Makes the order's refund. */
+    /** Records the requested refund, and returns the reply of success. */
     final Reply make(Order order) {
         return make(order, firstStatus.getOrDefault(order.payment(), usualStatus()));
     }
@@ -283,7 +298,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
         return hides ? List.of() : of(payment).reversed();
     }
 
-    /** The refund as a request for its id shows it. */
+    /** The refund that a read by its id finds; always empty under {@link Breach#FINDS_NO_ID}. */
     final Optional<Refund> shown(String id) {
         return refund(id).filter(found -> !breaks(Breach.FINDS_NO_ID));
     }
@@ -292,7 +307,10 @@ public abstract class StandIn extends Records implements AutoCloseable {
         return breaches.contains(breach);
     }
 
-    /** {@code event}: makes the body from its number. */
+    /**
+     * Records an event, and sends it as a webhook if a receiver is set. {@code event} builds the body from the event's
+     * sequence number.
+     */
     final void announce(IntFunction<String> event) {
         String body = event.apply(events.size());
         events.add(body);
@@ -353,7 +371,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
         return reply;
     }
 
-    /** The name under which {@link #beforeAnswering} waits for this read. */
+    /** The key under which {@link #beforeAnswering} registers an action for this read request. */
     String subject(Request read) {
         return read.path();
     }

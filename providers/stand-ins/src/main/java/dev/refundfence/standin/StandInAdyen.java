@@ -15,12 +15,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adyen. It receives every well-formed refund, tells the result only by webhook, and can be asked nothing. The status of a refund or a
- * dispute is the code of its last event, or {@link #REFUSED}.
+ * A fake of Adyen. It acknowledges every well-formed refund request, reports the result only by webhook, and has no API
+ * for look-ups. The status of a refund or a dispute is the code of its last event, or {@link #REFUSED}.
  */
 public final class StandInAdyen extends StandIn {
 
-    /** The status of a refund whose event {@code REFUND} has no success. */
+    /** The status of a refund whose {@code REFUND} event has {@code "success":"false"}. */
     public static final String REFUSED = "REFUSED";
 
     private static final String MERCHANT = "ShopECOM";
@@ -59,7 +59,7 @@ public final class StandInAdyen extends StandIn {
         return String.format(Locale.ROOT, "P%015d", number);
     }
 
-    /** The signatures are in the body. */
+    /** Adds only the basic authentication header, because Adyen's signatures are already in the event's body. */
     @Override
     public Webhook signed(String event) {
         String login = Base64.getEncoder().encodeToString(LOGIN.getBytes(StandardCharsets.UTF_8));
@@ -69,8 +69,8 @@ public final class StandInAdyen extends StandIn {
     /**
      * The body of a webhook with one signed item.
      *
-     * @param fields the signed ones in their order: reference, payment, merchant account, merchant reference, value, currency, code and
-     *     success; the payment may be empty
+     * @param fields the signed fields, in this order: reference, payment (may be empty), merchant account, merchant
+     *     reference, value, currency, event code and success
      */
     public String event(String... fields) {
         byte[] key = HexFormat.of().parseHex(breaks(Breach.SIGNS_WRONGLY) ? "00" : HMAC_KEY);
@@ -118,7 +118,10 @@ public final class StandInAdyen extends StandIn {
                 .replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
     }
 
-    /** Only a dispute's first events name its payment, as without the setting that adds it to the others. */
+    /**
+     * Only a dispute's first events name its payment. The real Adyen does the same, unless the merchant turns on a
+     * setting that adds the payment to the later events.
+     */
     @Override
     void disputed(Payment payment, String status) {
         announce(number -> event(

@@ -17,8 +17,9 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ECPay, for cards. A refund has no id, and all pending refunds of a payment show as one row. A lock-out is a bare 403. Its orders were
- * made without {@code NeedExtraPaidInfo}, so their records have no {@code gwsr}.
+ * A fake of ECPay's API for card payments. A refund has no id, and all pending refunds of a payment show as one row. A
+ * lock-out is a 403 without details. Its order query does not show {@code gwsr}, the card authorisation's number, as
+ * for real orders that were made without {@code NeedExtraPaidInfo}.
  */
 public final class StandInEcPay extends StandInWithoutKeys {
 
@@ -32,13 +33,12 @@ public final class StandInEcPay extends StandInWithoutKeys {
 
     private boolean showsCardDetails = true;
 
-    /** Starts it on a free port. */
     public StandInEcPay() throws IOException {
         super(true);
         listen();
     }
 
-    /** From now on its JSON API knows no order, so that nothing names an order's gwsr. */
+    /** From now on the card detail query finds no order, so that no API reveals an order's {@code gwsr}. */
     public synchronized void hideCardDetails() {
         showsCardDetails = false;
     }
@@ -168,7 +168,7 @@ public final class StandInEcPay extends StandInWithoutKeys {
 
     private Reply toOrderQuery(Map<String, String> asked) {
         String stamp = asked.getOrDefault("TimeStamp", "");
-        // The real clock, because an adapter does not see the one that tests move.
+        // This uses the real clock, because the adapter does not see the fake's clock, which tests move.
         if (!stamp.matches("[0-9]{1,10}")
                 || Math.abs(Instant.now().getEpochSecond() - Long.parseLong(stamp)) > TIME_STAMP_SECONDS) {
             return error(Refusal.INTERNAL);

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * LINE Pay. Every request that fits is another refund, and one without an amount refunds all that is left. Its ids are JSON numbers that
- * no double can hold, and its HTTP status is always 200.
+ * A fake of LINE Pay. It has no idempotency keys, so every valid request is a new refund. A request without an amount
+ * refunds all that is left. Its ids are JSON numbers too large for a double, and its HTTP status is always 200.
  */
 public final class StandInLinePay extends StandInWithoutKeys {
 
@@ -22,7 +22,6 @@ public final class StandInLinePay extends StandInWithoutKeys {
     private static final long FIRST_REFUND = 2_026_010_200_000_000_001L;
     private static final long ALL_THAT_IS_LEFT = -1;
 
-    /** Starts it on a free port. */
     public StandInLinePay() throws IOException {
         super(false);
         listen();

@@ -11,8 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mollie. It forgets a key after an hour, refuses an equal refund within that hour, and answers that a refund is pending. A dispute's status
- * is {@code received} or {@code reversed}.
+ * A fake of Mollie. It forgets an idempotency key after an hour, and refuses a second refund of the same amount within
+ * that hour. Its reply to a new refund says {@code pending}, even if the refund is paid at once. A dispute's status is
+ * {@code received} or {@code reversed}.
  */
 public final class StandInMollie extends StandIn {
 

@@ -9,8 +9,8 @@ import javax.crypto.Cipher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * NewebPay, for cards. It lists no refunds, and shows only what is left of a payment. It checks the time of a refund but not that of a
- * read, so that a test can move its clock and still read.
+ * A fake of NewebPay's API for card payments. It lists no refunds, and shows only what is left of a payment. It checks
+ * the time stamp of a refund request but not that of a read, so that a test can move its clock and still read.
  */
 public final class StandInNewebPay extends StandInWithoutKeys {
 
@@ -21,7 +21,6 @@ public final class StandInNewebPay extends StandInWithoutKeys {
     private static final String TIME = "TimeStamp";
     private static final long TOLERATED_SECONDS = 120;
 
-    /** Starts it on a free port. */
     public StandInNewebPay() throws IOException {
         super(true);
         listen();
@@ -176,7 +175,7 @@ public final class StandInNewebPay extends StandInWithoutKeys {
         return value.matches("[0-9]{1,12}") ? Long.parseLong(value) : 0;
     }
 
-    /** Empty unless the request was encrypted with this shop's secrets. */
+    /** The decrypted fields of the request; empty unless it was encrypted with this merchant's key and IV. */
     private static Map<String, String> decrypted(Request request) {
         try {
             byte[] sent = HexFormat.of().parseHex(Request.form(request.body()).getOrDefault("PostData_", ""));

@@ -24,18 +24,19 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * PayPal. Its tokens end after nine hours and its keys after six, a repeated key gets the refund's current status, and a repeated invoice id
- * is refused. A dispute's status is {@code OPEN} or its outcome code.
+ * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six. A repeated key gets the
+ * refund's current status, and a repeated invoice id is refused. A dispute's status is {@code OPEN} or its outcome
+ * code.
  */
 public final class StandInPayPal extends StandIn {
 
-    /** What signs the webhooks of every instance. */
+    /** The key that signs the webhooks of every instance of this fake. */
     public static final SigningKey KEY = new SigningKey();
 
-    /** The setting {@code webhook-secrets}. */
+    /** The id of the merchant's webhook, which the adapter gets as its setting {@code webhook-secrets}. */
     public static final String WEBHOOK_ID = "8PT597110X687430L";
 
-    /** Where its certificate is, below its address. */
+    /** The path at which the fake serves the certificate of {@link #KEY}. */
     public static final String CERTIFICATE = "/v1/notifications/certs/CERT-1";
 
     private static final String API = "https://api.sandbox.paypal.com";
@@ -78,7 +79,7 @@ public final class StandInPayPal extends StandIn {
         return signed(event, breaks(Breach.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
     }
 
-    /** The webhook as it is sent to the one with that id, at that time. */
+    /** Signs an event's body for the webhook with that id, as of that time. */
     public static Webhook signed(String event, String webhookId, Instant at) {
         var checksum = new CRC32();
         checksum.update(event.getBytes(StandardCharsets.UTF_8));
@@ -111,7 +112,7 @@ public final class StandInPayPal extends StandIn {
         furtherCaptures.computeIfAbsent(first, any -> new ArrayList<>()).add(further);
     }
 
-    /** The capture's order is gone from now on, as an old one may be. */
+    /** From now on the capture's order is not found, as can happen to an old order at PayPal. */
     public synchronized void forgetOrder(String payment) {
         withoutOrder.add(payment);
     }
@@ -122,7 +123,7 @@ public final class StandInPayPal extends StandIn {
         sales.add(payment);
     }
 
-    /** Sets the event types that its webhook is said to have, in place of all. */
+    /** Sets the event types that the API lists for the merchant's webhook. The default is {@code *}, all types. */
     public synchronized void subscribe(String... types) {
         subscribed = List.of(types);
     }
@@ -288,7 +289,7 @@ public final class StandInPayPal extends StandIn {
         return new Reply(200, "{\"access_token\":\"%s\",\"expires_in\":%s}".formatted(token, TOKEN_LIFE.toSeconds()));
     }
 
-    /** A capture inside its order does not name that order, and a sale has none. */
+    /** A capture's JSON. {@code namesOrder} is false for a capture that is listed inside its order, and for a sale. */
     private String capture(Payment payment, boolean namesOrder) {
         long left = left(payment.id());
         String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"" + orderOf(payment.id()) + "\"}}";
@@ -311,7 +312,10 @@ public final class StandInPayPal extends StandIn {
                 .formatted(payment.id(), captures, listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
     }
 
-    /** A refund without references of its own shows the payment's. Its total leaves out all later refunds. */
+    /**
+     * A refund's JSON. Without a {@code custom_id} or {@code invoice_id} of its own, it shows the payment's. Its
+     * {@code total_refunded_amount} counts this refund and the earlier ones.
+     */
     private String json(Refund refund) {
         long total = of(refund.payment()).stream()
                 .filter(other -> hasMoved(other) && other.id().compareTo(refund.id()) <= 0)
@@ -333,7 +337,7 @@ public final class StandInPayPal extends StandIn {
                         refund.payment());
     }
 
-    /** In the shape of version 1 of the API, with a negative amount. */
+    /** The JSON of a sale's refund, which has the format of version 1 of PayPal's API and a negative amount. */
     private String ofSale(Refund refund) {
         String currency = payment(refund.payment()).currency();
         return """

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stripe. It stores every reply under its key for a day, errors included. A payment {@code pi_7} has the charge {@code ch_7}. A payment
- * that is added as {@code ch_…} or {@code py_…} is a charge without a payment intent.
+ * A fake of Stripe. It stores every reply under its idempotency key for a day, errors included. A payment {@code pi_7}
+ * has the charge {@code ch_7}. A payment that is added as {@code ch_…} or {@code py_…} is a charge without a payment
+ * intent.
  */
 public final class StandInStripe extends StandIn {
 
@@ -58,19 +59,25 @@ public final class StandInStripe extends StandIn {
         return new Webhook(Map.of("stripe-signature", "t=" + now + ",v1=" + signature), event);
     }
 
-    /** Adds a partial capture whose released rest is its first refund, as before API version 2025-03-31. */
+    /**
+     * Adds a partly captured payment as Stripe showed it before API version 2025-03-31: the uncaptured {@code rest}
+     * appears as its first refund. Example: 60.00 captured of 100.00 shows a refund of 40.00.
+     */
     public synchronized void capturePart(String payment, long captured, long rest, String currency) {
         capture(payment, captured, currency);
         released.put(payment, rest);
         refundByHand(payment, rest);
     }
 
-    /** Adds a refund that was made so long ago, and sends its event. */
+    /** Adds a refund that another system made {@code ago} before now, and sends its event. */
     public void refundByHand(String payment, long amount, Duration ago) {
         refundByOtherSystem(payment, amount, now().minus(ago), true);
     }
 
-    /** From now on the key may read the balance, which shows this many minor units as available. No refund changes it. */
+    /**
+     * From now on the API key may read the balance, which shows this many minor units as available. Refunds do not
+     * change it.
+     */
     public synchronized void showBalance(long available, String currency) {
         shownBalance = "{\"object\":\"balance\",\"available\":[{\"amount\":%s,\"currency\":\"%s\"}],\"pending\":[]}"
                 .formatted(available, currency.toLowerCase(Locale.ROOT));
@@ -103,7 +110,7 @@ public final class StandInStripe extends StandIn {
         overstated.put(payment, more);
     }
 
-    /** The payment's total shows no refund from now on. */
+    /** From now on the payment's charge shows an {@code amount_refunded} of 0, whatever was refunded. */
     public synchronized void hideTotal(String payment) {
         withoutTotal.add(payment);
     }
@@ -298,7 +305,7 @@ public final class StandInStripe extends StandIn {
         return id.startsWith("ch_") || id.startsWith("py_");
     }
 
-    /** As a JSON value. */
+    /** The id of the payment's payment intent as a JSON value; {@code null} for a charge without one. */
     private static String intentOf(String payment) {
         return isCharge(payment) ? "null" : "\"" + payment + "\"";
     }

@@ -8,8 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TapPay. It refuses a {@code bank_refund_id} that it has seen with a refund, or with a request that came before the capture. A request
- * without an amount refunds all that is left. A read shows only totals, and the HTTP status is always 200.
+ * A fake of TapPay. It refuses a {@code bank_refund_id} that an earlier refund used, or an earlier request that came
+ * before the capture. A request without an amount refunds all that is left. A read shows only totals, and the HTTP
+ * status is always 200.
  */
 public final class StandInTapPay extends StandInWithoutKeys {
 
@@ -20,7 +21,6 @@ public final class StandInTapPay extends StandInWithoutKeys {
 
     private final Set<String> usedKeys = new HashSet<>();
 
-    /** Starts it on a free port. */
     public StandInTapPay() throws IOException {
         super(false);
         listen();

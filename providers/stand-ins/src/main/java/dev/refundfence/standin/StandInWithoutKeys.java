@@ -12,12 +12,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A provider in Taiwan. It carries out every request that fits, sends no webhooks, and takes whole dollars; its records are in ISO 4217's
- * minor units all the same. A refund's status is {@code pending}, {@code paid} or {@code cancelled}, in our words.
+ * The base of the fakes of the four Taiwanese providers. They replay no reply for a repeated request, send no webhooks,
+ * and take whole Taiwan dollars. Their records are still in ISO 4217's minor units. A refund's status is
+ * {@code pending}, {@code paid} or {@code cancelled}; these names are ours, not the providers'.
  */
 public abstract class StandInWithoutKeys extends StandIn {
 
-    /** The providers that have one. */
+    /** The names of the faked providers that extend this class. */
     public static final List<String> PROVIDERS = List.of("linepay", "ecpay", "tappay", "newebpay");
 
     static final String PENDING = "pending";
@@ -48,7 +49,10 @@ public abstract class StandInWithoutKeys extends StandIn {
         uncaptured.remove(payment);
     }
 
-    /** Sets how long a refund is pending where refunds pend (a second), and after how long it shows in a read (at once). */
+    /**
+     * Sets how long a new refund stays pending, at a provider that has pending refunds (by default one second), and how
+     * long it stays invisible to reads (by default not at all).
+     */
     public synchronized void takeTime(Duration pending, Duration invisible) {
         pendingFor = pending;
         visibleAfter = invisible;
@@ -110,11 +114,11 @@ public abstract class StandInWithoutKeys extends StandIn {
 
     @Override
     final void changed(Refund refund) {
-        // No webhook tells of it.
+        // These providers send no webhooks.
     }
 
     @Override
     final void disputed(Payment payment, String status) {
-        // Nor of this.
+        // These providers send no webhooks.
     }
 }

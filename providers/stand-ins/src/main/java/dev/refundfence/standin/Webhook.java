@@ -32,7 +32,7 @@ public record Webhook(Map<String, String> headers, String body) {
         }
     }
 
-    /** HMAC-SHA256 in hexadecimal. */
+    /** The text's HMAC-SHA256 under this secret, in hexadecimal. */
     public static String hexHmac(String secret, String text) {
         return HexFormat.of().formatHex(Crypto.hmacSha256(secret.getBytes(StandardCharsets.UTF_8), text));
     }

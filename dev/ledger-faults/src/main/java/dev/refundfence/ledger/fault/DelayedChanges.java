@@ -17,10 +17,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/**
- * Ends or returns refunds after a delay. A restart loses the schedule; {@code POST /ledger/_faults/turns} makes the same changes by
- * hand.
- */
+/** Ends pending refunds or returns booked ones after a delay. The schedule is in memory, so a restart loses it. */
 @Component
 @Profile({"dev", "test"})
 class DelayedChanges implements DisposableBean {

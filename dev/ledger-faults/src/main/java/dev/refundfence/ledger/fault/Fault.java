@@ -81,9 +81,9 @@ final class Fault {
     /**
      * The properties of a request that decide whether a fault applies to it.
      *
-     * @param key the refund's; null in a list
-     * @param refTx the debit that it names, or whose refunds are listed; null in the look-up of a debit
-     * @param replay whether it repeats an earlier request, so that nothing is executed
+     * @param key the entry's idempotency key; null when a debit's refunds are listed
+     * @param refTx the debit that is refunded, or whose refunds are listed; null in the look-up of a debit
+     * @param replay whether the request executes nothing, because it is a look-up or repeats an earlier request
      */
     record Target(@Nullable String key, @Nullable String refTx, boolean replay) {}
 }

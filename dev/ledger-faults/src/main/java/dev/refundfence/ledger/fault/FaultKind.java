@@ -33,11 +33,11 @@ enum FaultKind {
         EXECUTED,
         /** The reply to a refund request, new or replayed, is ready but not sent. */
         REPLY,
-        /** The content of that reply. */
+        /** The reply to a refund request is being built, and its amounts can be changed. */
         REPLY_TEXT,
         /** The reply to a look-up is ready but not sent. */
         LOOK_UP,
-        /** The content of that reply, once for each refund in it. */
+        /** The reply to a look-up is being built. This moment occurs once for each refund in it. */
         LOOK_UP_TEXT
     }
 
@@ -56,7 +56,7 @@ enum FaultKind {
         return Arrays.stream(values()).map(FaultKind::word).toList();
     }
 
-    /** As it is written in a plan. */
+    /** The fault's name in a plan's JSON, such as {@code cut_reply}. */
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -32,7 +32,7 @@ class FaultPlan {
     private static final Logger LOG = LoggerFactory.getLogger(FaultPlan.class);
     private static final int MAX_FAULTS = 100;
 
-    // Refunds that look-ups do not find, and until when.
+    // The keys of the refunds that are hidden from look-ups, and until when.
     private final Map<String, Instant> hidden = new ConcurrentHashMap<>();
     private final Clock clock;
     private volatile Plan now = new Plan(0, List.of(), new CountDownLatch(1));
@@ -45,14 +45,14 @@ class FaultPlan {
     private record Plan(long seed, List<Fault> faults, CountDownLatch over) {}
 
     /**
-     * The plan in a response.
+     * The plan as the HTTP API returns it.
      *
-     * @param seed of the random choices; the same plan and seed affect the same requests
+     * @param seed the seed of the random choices; the same plan and seed affect the same requests
      */
     record Shown(long seed, List<ShownFault> faults) {}
 
     /**
-     * One of its faults.
+     * One fault as the HTTP API returns it.
      *
      * @param struck how often it was injected under this plan
      */
@@ -85,7 +85,10 @@ class FaultPlan {
                         .toList());
     }
 
-    /** The faults to inject now, in the plan's order. They are counted lazily, because an earlier one may end the request. */
+    /**
+     * The faults to inject at this moment, in the plan's order. The stream is lazy, so if one fault ends the request,
+     * the later ones are not counted as injected.
+     */
     Stream<Fault> toInject(Moment moment, Target target) {
         return now.faults().stream().filter(fault -> fault.moment == moment).filter(fault -> fault.applies(target));
     }

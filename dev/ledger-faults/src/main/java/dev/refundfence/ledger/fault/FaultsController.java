@@ -40,7 +40,7 @@ class FaultsController implements WebMvcConfigurer {
         this.book = book;
     }
 
-    /** What moved, over all clients. */
+    /** The totals of the money that really moved, over all callers. */
     record Movements(List<MovedMoney.Total> items) {}
 
     /**

@@ -69,9 +69,10 @@ class FaultyExecutions implements Function<Order, Execution> {
     }
 
     /**
-     * The refund of the current request, kept as a request attribute because the reply does not name the client.
+     * The refund of the current HTTP request. It is kept as a request attribute for {@link FaultyReplies}, which needs
+     * the entry's whole key and cannot find the caller's name in the reply.
      *
-     * @param pending the fault that keeps it pending, if one does
+     * @param pending the fault that keeps the refund pending, if any
      */
     record CurrentRefund(EntryKey refund, Optional<Fault> pending) {
 

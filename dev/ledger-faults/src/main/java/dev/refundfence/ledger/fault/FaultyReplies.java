@@ -130,7 +130,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     }
 
     private Answer withWrongAmount(Answer answer, Moment moment, Target target) {
-        // Only wrong_amount changes the content, so the errors add up.
+        // Only wrong_amount faults exist at these moments. If several apply, their errors add up.
         long by = plan.toInject(moment, target).mapToLong(Fault::byMinor).sum();
         return by == 0
                 ? answer

@@ -30,7 +30,10 @@ class FaultyWebhookSender implements WebhookSender {
         this.real = real;
     }
 
-    /** Call before the refund is booked, because its event may be sent as soon as that commits. */
+    /**
+     * Sets the fault for this refund's webhooks. Call it before the refund is booked, because its event may be sent as
+     * soon as the booking commits.
+     */
     void choose(String key, FaultKind fault) {
         if (fault == FaultKind.WEBHOOK_FIRST) {
             awaited.put(key, new CountDownLatch(1));
@@ -48,7 +51,7 @@ class FaultyWebhookSender implements WebhookSender {
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }
-            // Removed only now, so that a delivery during the wait finds it.
+            // The latch stays in the map during the wait, so that send() can find it and release it.
             awaited.remove(key, waiting);
         }
     }

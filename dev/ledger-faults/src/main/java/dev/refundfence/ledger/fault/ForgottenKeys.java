@@ -74,7 +74,7 @@ class ForgottenKeys {
                 == 1;
     }
 
-    /** Matches the entries that have or had this key. */
+    /** The condition for the entries that have this key, or had it before it expired. */
     static Condition everUnder(String key) {
         String prefix = prefix(key);
         // The length is checked too, because a key with a colon can be a prefix of another key's generated name.
@@ -85,7 +85,10 @@ class ForgottenKeys {
         return WALLET_TX.TX_ID.eq(key).or(aside);
     }
 
-    /** Short enough to fit the column with a UUID appended. A long key is shortened and made unique by its hash. */
+    /**
+     * The start of the name that an entry gets when its key expires; a UUID follows. A long key is cut and gets a hash
+     * of itself, so that the name fits the column and stays unique.
+     */
     private static String prefix(String key) {
         String name = key.length() <= MAX_KEY
                 ? key

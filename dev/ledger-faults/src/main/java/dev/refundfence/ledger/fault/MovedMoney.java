@@ -44,10 +44,10 @@ class MovedMoney {
     record Total(String currency, String op, long count, long sumMinor) {}
 
     /**
-     * The totals over all clients.
+     * The totals over all callers.
      *
-     * @param key the current or former key of one entry; null for all
-     * @param refTx the debit whose refunds are meant; null for all entries
+     * @param key counts only the entries that have or had this key; null for all
+     * @param refTx counts only the refunds of this debit; null for all entries
      */
     List<Total> totals(@Nullable String key, @Nullable String refTx) {
         Condition meant = DSL.and(

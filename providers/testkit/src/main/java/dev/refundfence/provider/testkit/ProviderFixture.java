@@ -28,36 +28,39 @@ public abstract class ProviderFixture {
 
     /** What a message reports about our refund. */
     public enum RefundCase {
-        /** Done, as ordered. */
+        /** Paid, exactly as requested. */
         DONE,
-        /** Accepted, not done. */
+        /** Accepted, but not yet paid. */
         PENDING,
         /** Accepted, and ended without moving money. */
         ENDED,
         /** With a status that the adapter does not know. */
         IN_A_NEW_STATE,
-        /** Done, with an amount that has a fraction of a minor unit. */
+        /** Paid, with an amount that has a fraction of a minor unit. */
         HALF_A_CENT_MORE,
-        /** Done, with another amount than ordered. */
+        /** Paid, with another amount than was requested. */
         OTHER_AMOUNT,
-        /** Done, in another currency. */
+        /** Paid, in another currency than was requested. */
         OTHER_CURRENCY,
-        /** Done, of another payment. */
+        /** Paid, but for another payment. */
         OTHER_PAYMENT
     }
 
-    /** What is tested. */
+    /** The provider whose adapter is tested. */
     protected abstract ProviderType type();
 
-    /** Its own settings by key. No value may appear in anything that is stored. */
+    /**
+     * The adapter's own settings by key, such as its API key. The suite checks that no value appears in anything
+     * stored.
+     */
     protected abstract Map<String, String> credentials();
 
-    /** The setting {@code account}. */
+    /** The value of the provider's setting {@code account}. */
     protected String account() {
         return ProviderSettings.NO_ACCOUNT;
     }
 
-    /** The payment of {@link #order}, as it is registered. */
+    /** The provider's id of the payment that {@link #order} refunds. */
     protected abstract String paymentId();
 
     /** The amount of {@link #order}: 15.00 EUR unless overridden. */
@@ -65,29 +68,35 @@ public abstract class ProviderFixture {
         return new Money(1500, "EUR");
     }
 
-    /** The order that all messages are about. */
+    /** The refund that all of the fixture's messages are about. */
     protected final CallOrder order() {
         var key = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
         return new CallOrder(
                 key, type().name(), type().contract().key().keyOf(key), paymentId(), amount(), null, null, null);
     }
 
-    /** The read before the send of {@link #order}, whose payment has the same amount. */
+    /** The query with which the payment is read before {@link #order} is sent. The refund is for the whole payment. */
     protected final PaymentQuery query() {
         return new PaymentQuery(type().name(), account(), paymentId(), amount(), order().providerKey(), 0L, amount());
     }
 
-    /** The reply to that read once the payment is wholly refunded, if the contract goes by the difference. */
+    /**
+     * The reply to {@link #query} when the payment is fully refunded. Override it if the provider has no look-up, so
+     * that a refund is recognised by the rise of the payment's refunded total.
+     */
     protected Reaction whollyRefunded() {
         throw new AssertionError("override whollyRefunded if the contract goes by the difference, and else payment");
     }
 
-    /** The replies to that read, in order, if the adapter implements {@link ProviderGateway#findPayment}. That gets the same replies. */
+    /**
+     * The replies to {@link #query}, in order. They are used only if the adapter implements
+     * {@link ProviderGateway#findPayment}, which gets the same replies.
+     */
     protected List<Reaction> payment() {
         return List.of(whollyRefunded());
     }
 
-    /** The reply to a send; null if no reply of this provider can report that. */
+    /** The reply to a send that reports this case; null if no reply of this provider can report it. */
     protected abstract @Nullable Reaction reply(RefundCase reported);
 
     /** A final refusal of a send, because of the payment or the amount. */
@@ -108,7 +117,10 @@ public abstract class ProviderFixture {
         return Map.of();
     }
 
-    /** Does what the read before each send does in the product, if a send depends on it. */
+    /**
+     * Prepares the adapter before each tested call. Override it if a send needs something from the preceding read of
+     * the payment.
+     */
     protected void prepare(ProviderGateway gateway) {}
 
     /** The reply to a look-up in one of the contract's ways. */
@@ -126,7 +138,7 @@ public abstract class ProviderFixture {
         throw new AssertionError("the contract promises a look-up by " + way + ": override nothing");
     }
 
-    /** What {@link #signed} signs with; null if the provider sends no webhooks. */
+    /** The secret with which {@link #signed} signs; null if the provider sends no webhooks. */
     protected @Nullable String webhookSecret() {
         return null;
     }
@@ -136,7 +148,7 @@ public abstract class ProviderFixture {
         throw new AssertionError("there is a webhook secret: override event");
     }
 
-    /** That body with a change that its signature must reveal. */
+    /** A changed copy of a webhook's body, which the signature check must reject. */
     protected String tampered(String body) {
         return body + " ";
     }

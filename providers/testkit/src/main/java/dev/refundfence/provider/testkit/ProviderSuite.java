@@ -121,7 +121,8 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .isTrue();
     }
 
-    // The defaults are for providers that promise less: the one of readPayment doubts no currency.
+    // An adapter must override the default methods that its contract relies on. The default readPayment accepts any
+    // amount and currency, so it would never notice a wrong registration.
     private void checkOverrides() throws NoSuchMethodException {
         Class<?> adapter = gateway(UNREACHABLE, LONG).getClass();
         ProviderContract contract = type().contract();
@@ -305,7 +306,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         for (RefundCase reported : RefundCase.values()) {
             cases.put("a webhook shows " + reported, () -> {
                 ProviderEvent event = authentic(event(reported));
-                // What is not understood is stored whole, with its personal data.
+                // An unreadable webhook is stored whole, with its personal data, so its payload is not checked.
                 Reply evidence = event.isUnreadable() ? new Reply("", null, "") : event.reply();
                 check(reported, event.meaning().apply(order()), evidence);
                 if (reported == RefundCase.DONE) {

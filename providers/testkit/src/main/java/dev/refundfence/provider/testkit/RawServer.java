@@ -19,7 +19,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A raw socket server for misbehaving replies. It records whole requests and applies its reactions in order; the last repeats. */
+/**
+ * An HTTP server on a plain socket, which can also send malformed, partial or no replies. It records each request
+ * whole. The n-th request gets the n-th reaction, and the last reaction repeats.
+ */
 public final class RawServer implements AutoCloseable {
 
     /** What to do after reading a request. The result says whether the connection stays open. */
@@ -43,7 +46,10 @@ public final class RawServer implements AutoCloseable {
         this(Map.of(), reactions);
     }
 
-    /** {@code sideReplies}: by the start of a request line. Such requests are answered, but neither recorded nor counted. */
+    /**
+     * {@code sideReplies} answers requests that are not under test, such as one for an access token, by the start of
+     * their request line. They are not recorded, and use up none of the {@code reactions}.
+     */
     public RawServer(Map<String, Reaction> sideReplies, Reaction... reactions) throws IOException {
         this.sideReplies = Map.copyOf(sideReplies);
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -51,12 +57,12 @@ public final class RawServer implements AutoCloseable {
         threads.add(Thread.ofVirtual().start(this::accept));
     }
 
-    /** Closes the connection. */
+    /** Closes the connection without a reply. */
     public static Reaction silence() {
         return (out, closing) -> false;
     }
 
-    /** Writes these bytes and closes. */
+    /** Writes this text as it is, and closes the connection. */
     public static Reaction saying(String raw) {
         return (out, closing) -> {
             out.write(raw.getBytes(StandardCharsets.ISO_8859_1));
@@ -65,7 +71,7 @@ public final class RawServer implements AutoCloseable {
         };
     }
 
-    /** Writes these bytes and hangs. */
+    /** Writes this text as it is, and keeps the connection open and silent until the server is closed. */
     public static Reaction hangingAfter(String raw) {
         return (out, closing) -> {
             saying(raw).keepsOpen(out, closing);
@@ -83,7 +89,7 @@ public final class RawServer implements AutoCloseable {
         whole.writeBytes(head.getBytes(StandardCharsets.ISO_8859_1));
         whole.writeBytes(bytes);
         return (out, closing) -> {
-            // One write: a second would wait 40 ms for the first to be acknowledged.
+            // Head and body go out in one write. A second write would wait 40 ms for TCP to acknowledge the first.
             whole.writeTo(out);
             out.flush();
             return true;
@@ -94,7 +100,7 @@ public final class RawServer implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + listener.getLocalPort());
     }
 
-    /** All requests so far, as they came, whole. */
+    /** All recorded requests so far, oldest first, each with its request line, headers and body. */
     public List<String> requests() {
         synchronized (requests) {
             return List.copyOf(requests);

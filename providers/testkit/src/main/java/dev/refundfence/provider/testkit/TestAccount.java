@@ -27,14 +27,17 @@ import java.util.stream.Stream;
 /** An adapter and a webhook reader for one account at a stand-in, for a provider's own tests. */
 public final class TestAccount {
 
-    /** So long that a slow machine loses no reply. */
+    /** The connect and read time-out. It is so long that a slow machine causes no time-out. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final ProviderType type;
     private final ProviderSettings settings;
     private final ProviderGateway gateway;
 
-    /** {@code values}: the settings by key, with {@code account} and one of {@code webhook-secrets}. */
+    /**
+     * {@code values} has the provider's settings by key. It may have {@code account} and a single
+     * {@code webhook-secrets}.
+     */
     public TestAccount(ProviderType type, URI address, Map<String, String> values) {
         this.type = type;
         this.settings = new ProviderSettings(
@@ -54,12 +57,12 @@ public final class TestAccount {
         return gateway;
     }
 
-    /** A rendered order under a new key. */
+    /** A refund under a new random key, with its provider request already rendered, ready to be sent. */
     public CallOrder order(String payment, Money amount) {
         return order(payment, amount, CallOrder.ShopFields.NONE);
     }
 
-    /** The same with these fields of the caller's request. */
+    /** Like {@link #order(String, Money)}, with these fields of the caller's refund request. */
     public CallOrder order(String payment, Money amount, CallOrder.ShopFields fields) {
         var key = new RefundKey(
                 new Scope("shop"), new OperationKey(UUID.randomUUID().toString()));
@@ -69,7 +72,7 @@ public final class TestAccount {
         return new CallOrder(key, type.name(), ours, payment, amount, null, request, null, fields);
     }
 
-    /** Reads the order's payment as before its send, with nothing in our books. */
+    /** Reads the refund's payment as the application does before a send, when it has booked no refund of it yet. */
     public PaymentResult read(CallOrder order) {
         return gateway.readPayment(new PaymentQuery(
                 type.name(), settings.account(), order.providerPaymentId(), order.amount(), order.providerKey(), 0L));
