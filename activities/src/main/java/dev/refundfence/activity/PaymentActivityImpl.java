@@ -12,18 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Registers payments that come through Temporal. Thread-safe. */
-public final class PaymentActivityImpl implements PaymentActivity {
+public record PaymentActivityImpl(OrderVerifier verifier, Registrations registrations) implements PaymentActivity {
 
     private static final Logger LOG = LoggerFactory.getLogger(PaymentActivityImpl.class);
-
-    private final OrderVerifier verifier;
-    private final Registrations registrations;
-
-    /** Registers the payments that pass {@code verifier}. */
-    public PaymentActivityImpl(OrderVerifier verifier, Registrations registrations) {
-        this.verifier = verifier;
-        this.registrations = registrations;
-    }
 
     @Override
     public RegisterResult register(PaymentOrder order) {

@@ -19,19 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads a payment at its provider, before a send or a transfer, after a hint, and for a registration. Thread-safe. */
-public final class PaymentReader {
+public record PaymentReader(Providers providers, ProviderControls controls, EvidenceInbox inbox) {
 
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
-
-    private final Providers providers;
-    private final ProviderControls controls;
-    private final EvidenceInbox inbox;
-
-    public PaymentReader(Providers providers, ProviderControls controls, EvidenceInbox inbox) {
-        this.providers = providers;
-        this.controls = controls;
-        this.inbox = inbox;
-    }
 
     /**
      * As {@link #read}, before a send or a transfer, which may never be tried again. So what the read leaves open is followed up: the

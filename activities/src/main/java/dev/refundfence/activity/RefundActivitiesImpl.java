@@ -25,30 +25,14 @@ import java.util.UUID;
 import org.slf4j.MDC;
 
 /** Delegates each step of a refund to the class that implements it. Thread-safe. */
-public final class RefundActivitiesImpl implements RefundActivities {
-
-    private final OrderSteps orders;
-    private final ProviderCall call;
-    private final Claims claims;
-    private final Admissions admissions;
-    private final PermitBalances balances;
-    private final FencedWrites writes;
-
-    /** Takes the implementations of the steps. */
-    public RefundActivitiesImpl(
+public record RefundActivitiesImpl(
             OrderSteps orders,
             Claims claims,
             Admissions admissions,
             PermitBalances balances,
             ProviderCall call,
-            FencedWrites writes) {
-        this.orders = orders;
-        this.call = call;
-        this.claims = claims;
-        this.admissions = admissions;
-        this.balances = balances;
-        this.writes = writes;
-    }
+            FencedWrites writes)
+        implements RefundActivities {
 
     @Override
     public AcceptAnswer accept(RefundOrder order) {

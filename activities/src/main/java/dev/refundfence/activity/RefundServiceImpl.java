@@ -29,17 +29,7 @@ import org.jspecify.annotations.Nullable;
  * signature, even with {@code refunds.allow-unsigned-orders}. Temporal repeats an operation that throws. Thread-safe.
  */
 @ServiceImpl(service = RefundService.class)
-public final class RefundServiceImpl {
-
-    private final OrderSteps orders;
-    private final PaymentActivityImpl payments;
-    private final StatusActivityImpl statuses;
-
-    public RefundServiceImpl(OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses) {
-        this.orders = orders;
-        this.payments = payments;
-        this.statuses = statuses;
-    }
+public record RefundServiceImpl(OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses) {
 
     /** See {@link RefundService}. */
     @OperationImpl

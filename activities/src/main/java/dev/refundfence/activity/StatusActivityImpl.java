@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a caller that asks through Temporal where its refund stands. Thread-safe. */
-public final class StatusActivityImpl implements StatusActivity {
+public record StatusActivityImpl(OrderVerifier verifier, Documents documents) implements StatusActivity {
 
     /** Reads refunds. */
     public interface Documents {
@@ -20,15 +20,6 @@ public final class StatusActivityImpl implements StatusActivity {
     }
 
     private record Asker(RefundKey key, OrderSigner signer) {}
-
-    private final OrderVerifier verifier;
-    private final Documents documents;
-
-    /** Answers the questions that pass {@code verifier}. */
-    public StatusActivityImpl(OrderVerifier verifier, Documents documents) {
-        this.verifier = verifier;
-        this.documents = documents;
-    }
 
     @Override
     public @Nullable String status(StatusOrder order) {

@@ -34,11 +34,12 @@ public final class SigningSecret {
         return new SigningSecret(new SecretKeySpec(bytes, ALGORITHM));
     }
 
-    byte[] sign(String base) {
+    /** The HMAC-SHA256 of the text's UTF-8 bytes. */
+    public byte[] sign(String text) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
-            return mac.doFinal(base.getBytes(StandardCharsets.UTF_8));
+            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException | InvalidKeyException missing) {
             throw new IllegalStateException("every Java platform has " + ALGORITHM, missing);
         }

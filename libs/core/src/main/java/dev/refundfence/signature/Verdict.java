@@ -1,7 +1,5 @@
 package dev.refundfence.signature;
 
-import java.util.Locale;
-
 /** The result of verifying a signature. */
 public sealed interface Verdict {
 
@@ -23,11 +21,6 @@ public sealed interface Verdict {
         /** Wrong format, unknown client, wrong secret, or signed for another request. */
         SIGNATURE_INVALID,
         /** Created too long ago, or too far in the future. */
-        SIGNATURE_EXPIRED;
-
-        /** The stable code that clients see. */
-        public String code() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SIGNATURE_EXPIRED
     }
 }

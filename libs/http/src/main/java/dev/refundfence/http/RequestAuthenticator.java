@@ -14,13 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Authenticates a request with three checks, in this order: a valid and current signature, the client's limits, and an unused {@link RequestNonce}.
  * A request with one of the {@link Keys} has only the limits to pass. Idempotency keys are handled later, only for requests that pass.
  */
-public final class RequestAuthenticator {
-
-    private final SignatureVerifier verifier;
-    private final Nonces nonces;
-    private final ClientLimits limits;
-    private final Clock clock;
-    private final Keys keys;
+public record RequestAuthenticator(
+            SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock, Keys keys) {
 
     /** Knows a client by a key that it sends in place of a signature. */
     public interface Keys {
@@ -30,15 +25,6 @@ public final class RequestAuthenticator {
         /** The client's scope; null if the request has no key. Throws a {@link ProblemException} for a key that is refused. */
         @Nullable
         String clientOf(HttpServletRequest request);
-    }
-
-    public RequestAuthenticator(
-            SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock, Keys keys) {
-        this.keys = keys;
-        this.verifier = verifier;
-        this.nonces = nonces;
-        this.limits = limits;
-        this.clock = clock;
     }
 
     /** {@code nonce}: still to be taken; null if the request has a key in place of a signature. */

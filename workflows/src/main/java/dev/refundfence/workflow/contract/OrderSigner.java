@@ -1,5 +1,6 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.signature.SigningSecret;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,7 +17,6 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderSigner {
 
-    private static final String ALGORITHM = "HmacSHA256";
-    private static final int MIN_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -41,16 +39,11 @@ public final class OrderSigner {
 
     private record Text(@Nullable String reason, @Nullable Map<String, String> metadata) {}
 
-    private final SecretKeySpec key;
+    private final SigningSecret secret;
 
     /** Refuses a secret of fewer than 32 bytes in UTF-8 with an {@link IllegalArgumentException}. */
     public OrderSigner(String secret) {
-        byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length < MIN_BYTES) {
-            throw new IllegalArgumentException("the secret must have at least " + MIN_BYTES
-                    + " bytes: take one of refunds.clients.<scope>.secrets");
-        }
-        key = new SecretKeySpec(bytes, ALGORITHM);
+        this.secret = SigningSecret.of(secret);
     }
 
     /** The signature that requests this refund. {@code order} has its reason and metadata in plain text. */
@@ -124,12 +117,12 @@ public final class OrderSigner {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         try {
-            byte[] secret =
+            byte[] ciphertext =
                     cipher(Cipher.ENCRYPT_MODE, signature, nonce).doFinal(text.getBytes(StandardCharsets.UTF_8));
             return Base64.getEncoder()
-                    .encodeToString(ByteBuffer.allocate(NONCE_BYTES + secret.length)
+                    .encodeToString(ByteBuffer.allocate(NONCE_BYTES + ciphertext.length)
                             .put(nonce)
-                            .put(secret)
+                            .put(ciphertext)
                             .array());
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException("every Java platform has AES-GCM", missing);
@@ -163,12 +156,6 @@ public final class OrderSigner {
     // Neither JSON nor a valid key contains a line feed, and no signed HTTP request begins with this first line.
     private String sign(String... fields) {
         String text = "refund-fence order v1\n" + String.join("\n", fields);
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, missing);
-        }
+        return HexFormat.of().formatHex(secret.sign(text));
     }
 }

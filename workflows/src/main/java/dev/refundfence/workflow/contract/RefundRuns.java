@@ -188,13 +188,7 @@ final class RefundRuns {
     }
 
     /** A deadline on the monotonic clock. */
-    static final class Deadline {
-
-        private final long end;
-
-        private Deadline(long end) {
-            this.end = end;
-        }
+    record Deadline(long end) {
 
         static Deadline of(Duration time) {
             return new Deadline(System.nanoTime() + time.toNanos());

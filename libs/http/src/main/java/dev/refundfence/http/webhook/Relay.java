@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Delivers the events of one receiver, a page at a time. Every instance runs one; the first to take an event sends it. Thread-safe. */
-public final class Relay {
+public record Relay(String receiver, Webhook webhook, EventSource events, WebhookSender sender) {
 
     /** How many events are sent concurrently. */
     public static final int PAGE = 20;
@@ -23,19 +23,6 @@ public final class Relay {
     public static final Duration HOLD = WebhookSender.AT_MOST.multipliedBy(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
-
-    private final String receiver;
-    private final Webhook webhook;
-    private final EventSource events;
-    private final WebhookSender sender;
-
-    /** {@code receiver} is the name used in logs. */
-    public Relay(String receiver, Webhook webhook, EventSource events, WebhookSender sender) {
-        this.receiver = receiver;
-        this.webhook = webhook;
-        this.events = events;
-        this.sender = sender;
-    }
 
     /**
      * Sends at most one page of due events and waits for the results. Returns true if it tried any, since more may then be due. If the
