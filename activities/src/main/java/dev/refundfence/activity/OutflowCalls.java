@@ -54,7 +54,7 @@ public final class OutflowCalls {
         }
         PaymentRead read = read(claim.payment()).read();
         reads.conclude(claim, read, contract);
-        return read instanceof PaymentRead.NoAnswer missing ? restAfter(missing.notSent()) : Duration.ZERO;
+        return read instanceof PaymentRead.NoAnswer missing ? pauseAfter(missing.notSent()) : Duration.ZERO;
     }
 
     /**
@@ -73,32 +73,32 @@ public final class OutflowCalls {
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
         if (outflow.kind() != Outflow.Kind.REFUND || (contract.goesByDifference() && payment != null)) {
-            return payment != null && showsOutflow(contract, outflow) ? read(claim, payment) : unshown(claim, NO_WAY);
+            return payment != null && showsOutflow(contract, outflow) ? read(claim, payment) : recordNotShown(claim, NO_WAY);
         }
-        ProviderResult result = find(gateway, claim);
+        ProviderResult result = findAtProvider(gateway, claim);
         if (payment != null) {
             inbox.storeListed(
                     payment.at().provider(),
                     gateway.account(),
                     contract,
                     result.reports().stream()
-                            .filter(event -> !shows(event, outflow))
+                            .filter(event -> !isAbout(event, outflow))
                             .toList());
         }
         Optional<ProviderEvent> shown =
-                result.reports().stream().filter(event -> shows(event, outflow)).findFirst();
+                result.reports().stream().filter(event -> isAbout(event, outflow)).findFirst();
         if (result.outcome() instanceof ProviderOutcome.Declined) {
-            List<String> named = shown.map(ProviderEvent::refund)
+            List<String> namedPayments = shown.map(ProviderEvent::refund)
                     .map(ReportedRefund::providerPaymentIds)
                     .orElse(List.of());
-            boolean ofAnother = payment != null
-                    && !named.isEmpty()
-                    && !named.contains(payment.at().providerPaymentId());
-            lookUps.writeNoRefund(claim, ofAnother);
+            boolean isOfAnotherPayment = payment != null
+                    && !namedPayments.isEmpty()
+                    && !namedPayments.contains(payment.at().providerPaymentId());
+            lookUps.writeNoRefund(claim, isOfAnotherPayment);
             return Duration.ZERO;
         }
         if (shown.isEmpty()) {
-            return unshown(claim, result.outcome());
+            return recordNotShown(claim, result.outcome());
         }
         lookUps.writeShown(claim, shown.get());
         return Duration.ZERO;
@@ -119,7 +119,7 @@ public final class OutflowCalls {
     private Duration read(Claim claim, Payment payment) {
         PaymentResult result = read(payment);
         if (result.read() instanceof PaymentRead.NoAnswer missing) {
-            return unshown(claim, missing.notSent());
+            return recordNotShown(claim, missing.notSent());
         }
         lookUps.writeRead(claim, (PaymentRead.Shown) result.read(), result.refunds(), result.disputes());
         return Duration.ZERO;
@@ -129,12 +129,12 @@ public final class OutflowCalls {
         return reader.read(payment.query(0, null, null));
     }
 
-    private Duration unshown(Claim claim, ProviderOutcome outcome) {
+    private Duration recordNotShown(Claim claim, ProviderOutcome outcome) {
         lookUps.writeUnshown(claim, outcome);
-        return restAfter(outcome);
+        return pauseAfter(outcome);
     }
 
-    private static Duration restAfter(ProviderOutcome outcome) {
+    private static Duration pauseAfter(ProviderOutcome outcome) {
         if (!(outcome instanceof ProviderOutcome.NotSent notSent)
                 || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REFUSED)) {
             return Duration.ZERO;
@@ -144,7 +144,7 @@ public final class OutflowCalls {
         return isLockedOut ? REST_AFTER_REFUSAL : Backoff.atLeastAsAsked(REST_AFTER_REFUSAL, notSent);
     }
 
-    private static ProviderResult find(ProviderGateway gateway, Claim claim) {
+    private static ProviderResult findAtProvider(ProviderGateway gateway, Claim claim) {
         List<Way> ways = gateway.contract().lookup().ways();
         String id = claim.outflow().reference();
         Payment payment = claim.payment();
@@ -161,18 +161,18 @@ public final class OutflowCalls {
             return new ProviderResult(NO_WAY, null);
         }
         ProviderResult ours = gateway.lookUp(order, Way.MERCHANT_REFERENCE);
-        ReportedRefund told = ReportedRefund.of(ours.outcome(), order.amount());
-        if (told == null || ours.reply() == null) {
+        ReportedRefund reported = ReportedRefund.of(ours.outcome(), order.amount());
+        if (reported == null || ours.reply() == null) {
             return ours;
         }
-        var about = new ProviderEvent.About(order.providerKey().value(), told.providerRefundId());
+        var about = new ProviderEvent.About(order.providerKey().value(), reported.providerRefundId());
         return new ProviderResult(
                 ours.outcome(),
                 ours.reply(),
-                List.of(new ProviderEvent(told.providerRefundId(), about, any -> ours.outcome(), ours.reply(), told)));
+                List.of(new ProviderEvent(reported.providerRefundId(), about, any -> ours.outcome(), ours.reply(), reported)));
     }
 
-    private static boolean shows(ProviderEvent event, Outflow outflow) {
+    private static boolean isAbout(ProviderEvent event, Outflow outflow) {
         return event.refund() != null && event.refund().providerRefundId().equals(outflow.reference());
     }
 }

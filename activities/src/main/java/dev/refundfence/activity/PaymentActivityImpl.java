@@ -32,13 +32,13 @@ public record PaymentActivityImpl(OrderVerifier verifier, Registrations registra
         AcceptAnswer.Refused refusal =
                 verifier.refusal(request.scope(), order.signature(), signer -> signer.payment(order));
         if (refusal == null) {
-            return result(registrations.register(request));
+            return toResult(registrations.register(request));
         }
         LOG.warn("{}: payment {}/{} is not registered", refusal.code().word(), request.scope(), request.paymentId());
         return RegisterResult.refused(RefusalCode.of(refusal.code().word()), refusal.message());
     }
 
-    private static RegisterResult result(RegisterAnswer answer) {
+    private static RegisterResult toResult(RegisterAnswer answer) {
         return switch (answer) {
             case RegisterAnswer.Registered r -> RegisterResult.of(RegisterResult.REGISTERED);
             case RegisterAnswer.Same s -> RegisterResult.of(RegisterResult.SAME);

@@ -68,11 +68,11 @@ public final class ProviderCall {
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
-        BeginAnswer answer = calls.begin(fence, kind, PaymentRead.NONE, 0, order -> request(order, PaymentRead.NONE));
+        BeginAnswer answer = calls.begin(fence, kind, PaymentRead.NONE, 0, order -> requestBody(order, PaymentRead.NONE));
         if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
             PaymentRead read = readPayment(query);
             started = nanoClock.getAsLong();
-            answer = calls.begin(fence, kind, read, readVersion, order -> request(order, read));
+            answer = calls.begin(fence, kind, read, readVersion, order -> requestBody(order, read));
         }
         return switch (answer) {
             case BeginAnswer.Superseded superseded -> null;
@@ -81,11 +81,11 @@ public final class ProviderCall {
                 throw new IllegalStateException("begin-call was given the read that it asks for");
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
             case Begun(CallOrder order, Sending sending) -> {
-                ProviderResult result = exchange(fence, order, kind == NextAction.SEND ? sending : null, started);
+                ProviderResult result = callProvider(fence, order, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
                 unstored.put(fence, () -> store(order, fence, kind, result));
                 if (!tryToStore(fence)) {
-                    Thread.ofVirtual().name("store-call-result").start(() -> keepTrying(fence));
+                    Thread.ofVirtual().name("store-call-result").start(() -> retryUntilStored(fence));
                 }
                 yield result.outcome();
             }
@@ -114,7 +114,7 @@ public final class ProviderCall {
         return read;
     }
 
-    private @Nullable String request(CallOrder order, PaymentRead read) {
+    private @Nullable String requestBody(CallOrder order, PaymentRead read) {
         ProviderGateway gateway = providers.get(order.provider());
         String stored = order.sentRequest();
         if (stored == null) {
@@ -128,7 +128,7 @@ public final class ProviderCall {
     }
 
     /** {@code sending} is null for a look-up. */
-    private ProviderResult exchange(Fence fence, CallOrder order, @Nullable Sending sending, long started) {
+    private ProviderResult callProvider(Fence fence, CallOrder order, @Nullable Sending sending, long started) {
         ProviderGateway gateway = providers.get(order.provider());
         PausePoint.CALL_BEGUN.reach();
         // After a stall, this request could arrive after a takeover. The check narrows that window but cannot close it.
@@ -175,20 +175,20 @@ public final class ProviderCall {
         };
     }
 
-    private void store(CallOrder order, Fence fence, NextAction kind, ProviderResult heard) {
-        var result = new CallResult(order.key(), fence, kind, heard.outcome(), heard.reply());
+    private void store(CallOrder order, Fence fence, NextAction kind, ProviderResult received) {
+        var result = new CallResult(order.key(), fence, kind, received.outcome(), received.reply());
         String provider = order.provider();
         // Before the result, because a not-found allows a resend, which must not go out on top of what was listed.
         inbox.storeListed(
                 provider,
                 providers.get(provider).account(),
                 providers.get(provider).contract(),
-                heard.reports());
+                received.reports());
         if (calls.store(result) == FencedCalls.Stored.NO_REFUND) {
             calls.storeOrphan(order, result);
         }
         pauseIfRefused(provider, result.outcome());
-        Duration lockOut = heard.lockOut();
+        Duration lockOut = received.lockOut();
         if (lockOut != null) {
             controls.lockOut(provider, lockOut);
         }
@@ -222,7 +222,7 @@ public final class ProviderCall {
         }
     }
 
-    private void keepTrying(Fence fence) {
+    private void retryUntilStored(Fence fence) {
         do {
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
         } while (!tryToStore(fence));

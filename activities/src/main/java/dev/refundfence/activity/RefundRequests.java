@@ -29,22 +29,22 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
             return acceptRegistered(request, operator);
         }
         return switch (registrations.findOrRegister(request.payment())) {
-            case RegisterAnswer.Registered(StoredPayment stored) -> acceptRegistered(of(stored, request), operator);
-            case RegisterAnswer.Same(StoredPayment stored) -> acceptRegistered(of(stored, request), operator);
+            case RegisterAnswer.Registered(StoredPayment stored) -> acceptRegistered(withStoredPaymentId(stored, request), operator);
+            case RegisterAnswer.Same(StoredPayment stored) -> acceptRegistered(withStoredPaymentId(stored, request), operator);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
                 intake.refuse(request, operator, new AcceptAnswer.Refused(code, "payment: " + message));
         };
     }
 
-    private static RefundRequest of(StoredPayment stored, RefundRequest request) {
+    private static RefundRequest withStoredPaymentId(StoredPayment stored, RefundRequest request) {
         return new RefundRequest(
                 request.key(), stored.payment().paymentId(), request.amount(), request.extras(), request.payment());
     }
 
     private AcceptAnswer acceptRegistered(RefundRequest request, @Nullable String operator) {
-        AcceptAnswer.Accepted usual = operator == null ? intake.tryToAccept(request, sql -> {}) : null;
-        if (usual != null) {
-            return usual;
+        AcceptAnswer.Accepted accepted = operator == null ? intake.tryToAccept(request, sql -> {}) : null;
+        if (accepted != null) {
+            return accepted;
         }
         // Example: 40.00 are registered, and the shop captures 60.00 more and asks for those.
         // A refusal would be stored under the key for good, so first ask the provider what it has captured.
@@ -54,9 +54,9 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
                 && request.amount().minor() > stored.refundableMinor()
                 && registrations.mayHaveGrown(stored.payment())
                 && !intake.has(request.key())
-                && registrations.refreshCapture(stored.payment()) instanceof RegisterAnswer.Refused unread
-                && unread.code() == RefusalCode.PROVIDER_UNAVAILABLE) {
-            return intake.refuse(request, operator, new AcceptAnswer.Refused(unread.code(), unread.message()));
+                && registrations.refreshCapture(stored.payment()) instanceof RegisterAnswer.Refused refused
+                && refused.code() == RefusalCode.PROVIDER_UNAVAILABLE) {
+            return intake.refuse(request, operator, new AcceptAnswer.Refused(refused.code(), refused.message()));
         }
         return intake.accept(request, operator);
     }

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class Registrations {
 
     // For each provider, so that one that hangs does not block a caller's requests about other providers.
-    private static final int CALLS_AT_ONCE = 4;
+    private static final int MAX_CONCURRENT_CALLS = 4;
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
     // The HTTP requests of one read of a payment at Stripe, which takes the most.
     private static final int REQUESTS_FOR_A_READ = 4;
@@ -88,12 +88,12 @@ public final class Registrations {
     }
 
     private RegisterAnswer register(PaymentRequest request, boolean underAnyId) {
-        StoredPayment stored = stored(payments, request, request.at().providerPaymentId(), underAnyId);
+        StoredPayment stored = findStored(payments, request, request.at().providerPaymentId(), underAnyId);
         // Without an amount, a registration asks what the provider has captured by now.
         if (stored != null && (underAnyId || request.captured() != null) && addsNothing(request, stored.payment())) {
             return new RegisterAnswer.Same(stored);
         }
-        Payment payment = name(payments, request, stored, underAnyId);
+        Payment payment = resolveIds(payments, request, stored, underAnyId);
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
@@ -105,13 +105,13 @@ public final class Registrations {
                 : registerWithHistory(payment, request.earlierRefunds());
     }
 
-    /** The payment with the ids under which it is stored, or will be. {@code stored}: what the request's own ids have found. */
-    private Payment name(
+    /** The payment with the ids under which it is stored, or will be. {@code findStored}: what the request's own ids have found. */
+    private Payment resolveIds(
             KnownPayments known, PaymentRequest request, @Nullable StoredPayment stored, boolean underAnyId) {
         Payment named = identify(request);
         String providersId = named.at().providerPaymentId();
         if (stored == null && !providersId.equals(request.at().providerPaymentId())) {
-            stored = stored(known, request, providersId, underAnyId);
+            stored = findStored(known, request, providersId, underAnyId);
         }
         String newId = underAnyId && !hasOwnId(request) ? providersId : request.paymentId();
         return new Payment(
@@ -121,11 +121,11 @@ public final class Registrations {
     /** What {@link #findOrRegister} would make of a request without earlier refunds, if {@code known} were registered. Stores nothing. */
     RegisterAnswer preview(PaymentRequest request, KnownPayments known) {
         return RegisterAnswer.of(() -> {
-            StoredPayment stored = stored(known, request, request.at().providerPaymentId(), true);
+            StoredPayment stored = findStored(known, request, request.at().providerPaymentId(), true);
             if (stored != null && addsNothing(request, stored.payment())) {
                 return new RegisterAnswer.Same(stored);
             }
-            Payment payment = name(known, request, stored, true);
+            Payment payment = resolveIds(known, request, stored, true);
             PaymentIntake.requireNoConflict(known, payment);
             requireCovered(request, payment);
             return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));
@@ -138,17 +138,17 @@ public final class Registrations {
             boolean canBeRead =
                     providers.get(payment.at().provider()).contract().showsOutflows();
             long captured = payment.captured().minor();
-            long left = canBeRead ? Math.clamp(shownAsLeft(payment), 0, captured) : captured;
+            long left = canBeRead ? Math.clamp(refundableAtProvider(payment), 0, captured) : captured;
             return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, captured - left, 0, false));
         });
     }
 
-    private long shownAsLeft(Payment payment) {
+    private long refundableAtProvider(Payment payment) {
         String name = payment.at().provider();
-        ProviderGateway.PaymentResult result = inTurn(name, 1, () -> reader.ask(payment.query(0, null, 0L), List.of()))
+        ProviderGateway.PaymentResult result = withinReadQuota(name, 1, () -> reader.ask(payment.query(0, null, 0L), List.of()))
                 .result();
         PaymentRead.Shown shown = switch (result.read()) {
-            case PaymentRead.NoAnswer missing -> throw unread(name, missing.notSent());
+            case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(name, missing.notSent());
             case PaymentRead.Shown answer -> answer;
         };
         long captured = Math.min(shown.captured().minor(), payment.captured().minor());
@@ -174,7 +174,7 @@ public final class Registrations {
     }
 
     /** The caller's payment that the request means; null if it is new. */
-    private @Nullable StoredPayment stored(
+    private @Nullable StoredPayment findStored(
             KnownPayments known, PaymentRequest request, String providersId, boolean underAnyId) {
         StoredPayment stored = known.find(request.scope(), request.paymentId()).orElse(null);
         ProviderGateway gateway = providers.find(request.at().provider());
@@ -265,7 +265,7 @@ public final class Registrations {
             String newId = hasOwnId(request) ? request.paymentId() : shown.at().providerPaymentId();
             Payment payment = known == null
                     ? new Payment(request.scope(), newId, shown.at(), shown.captured())
-                    : raised(known, shown.captured());
+                    : withHigherCapture(known, shown.captured());
             PaymentIntake.requireNoConflict(payments, payment);
             PaymentReader.Asked asked = read(payment, List.of());
             actions.record(new OperatorActions.Action(
@@ -290,7 +290,7 @@ public final class Registrations {
     }
 
     /** A lower amount or another currency is left for the caller to correct. */
-    private static Payment raised(Payment known, Money captured) {
+    private static Payment withHigherCapture(Payment known, Money captured) {
         return covers(captured, known.captured())
                 ? new Payment(known.scope(), known.paymentId(), known.at(), captured)
                 : known;
@@ -300,12 +300,12 @@ public final class Registrations {
     private PaymentReader.Asked read(Payment payment, List<String> furtherRefundIds) {
         String name = payment.at().provider();
         ProviderContract contract = providers.get(name).contract();
-        PaymentReader.Asked asked = inTurn(
+        PaymentReader.Asked asked = withinReadQuota(
                 name,
                 contract.goesByDifference() ? contract.requestsPerSend() : REQUESTS_FOR_A_READ,
                 () -> reader.ask(payment.query(0, null, null), furtherRefundIds));
         if (asked.result().read() instanceof PaymentRead.NoAnswer missing) {
-            throw unread(name, missing.notSent());
+            throw refusalForFailedRead(name, missing.notSent());
         }
         return asked;
     }
@@ -321,10 +321,10 @@ public final class Registrations {
     /** Replaces a registration that was wrong. See {@link PaymentIntake#correct}. The request's earlier refunds are not read. */
     public RegisterAnswer correct(PaymentRequest request) {
         return RegisterAnswer.of(() -> {
-            Payment right = identify(request);
-            PaymentIntake.requireOwner(payments, right);
-            requireCovered(request, right);
-            return intake.correct(right);
+            Payment corrected = identify(request);
+            PaymentIntake.requireOwner(payments, corrected);
+            requireCovered(request, corrected);
+            return intake.correct(corrected);
         });
     }
 
@@ -355,7 +355,7 @@ public final class Registrations {
         Money captured = request.captured();
         try {
             if (captured == null || gateway.isOtherFormOfId(id)) {
-                FoundPayment found = find(name, gateway, id);
+                FoundPayment found = findCaptured(name, gateway, id);
                 id = found.providerPaymentId();
                 captured = found.captured();
             }
@@ -395,15 +395,15 @@ public final class Registrations {
                     RefusalCode.BODY_INVALID,
                     "currency: " + name + " is not supported in " + currency + "; see its page in docs/providers");
         }
-        String inexpressible = gateway.contract().terms().fault(captured);
-        if (inexpressible != null) {
-            throw new RefusedException(RefusalCode.BODY_INVALID, "captured_minor: " + inexpressible);
+        String amountError = gateway.contract().terms().fault(captured);
+        if (amountError != null) {
+            throw new RefusedException(RefusalCode.BODY_INVALID, "captured_minor: " + amountError);
         }
     }
 
-    private FoundPayment find(String name, ProviderGateway gateway, String id) {
+    private FoundPayment findCaptured(String name, ProviderGateway gateway, String id) {
         FoundPayment found = gateway.contract().terms().readsPayment()
-                ? inTurn(name, 1, () -> Optional.ofNullable(call(name, gateway, id)))
+                ? withinReadQuota(name, 1, () -> Optional.ofNullable(findAtProvider(name, gateway, id)))
                         .orElse(null)
                 : null;
         if (found == null) {
@@ -419,44 +419,44 @@ public final class Registrations {
         return found;
     }
 
-    private @Nullable FoundPayment call(String name, ProviderGateway gateway, String id) {
+    private @Nullable FoundPayment findAtProvider(String name, ProviderGateway gateway, String id) {
         try {
             return gateway.findPayment(id);
         } catch (UnreadPaymentException missing) {
             if (missing.notSent().lockOut() != null) {
                 controls.lockOut(name, missing.notSent().lockOut());
             }
-            throw unread(name, missing.notSent());
+            throw refusalForFailedRead(name, missing.notSent());
         }
     }
 
     /** Makes a call to the provider within its {@link ReadQuota}. */
-    private <T> T inTurn(String name, int requests, Supplier<T> call) {
-        Semaphore places = calls.computeIfAbsent(name, any -> new Semaphore(CALLS_AT_ONCE, true));
+    private <T> T withinReadQuota(String name, int requests, Supplier<T> call) {
+        Semaphore slots = calls.computeIfAbsent(name, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
         double callsPerSecond = Objects.requireNonNull(providers.callsPerSecond(controls.of(name)));
         try {
             if (controls.lockOutLeft(name).isPositive()
-                    || !places.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw busy(name);
+                    || !slots.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw refusalWhileBusy(name);
             }
             try {
                 Thread.sleep(quota.reserve(name, callsPerSecond, requests, LONGEST_WAIT)
-                        .orElseThrow(() -> busy(name)));
+                        .orElseThrow(() -> refusalWhileBusy(name)));
                 return call.get();
             } finally {
-                places.release();
+                slots.release();
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw busy(name);
+            throw refusalWhileBusy(name);
         }
     }
 
-    private static RefusedException busy(String name) {
-        return unread(name, new NotSent("it takes no further request just now"));
+    private static RefusedException refusalWhileBusy(String name) {
+        return refusalForFailedRead(name, new NotSent("it takes no further request just now"));
     }
 
-    private static RefusedException unread(String name, NotSent why) {
+    private static RefusedException refusalForFailedRead(String name, NotSent why) {
         return SendRules.consequence(why.reason()).effect().passes()
                 ? new RefusedException(
                         RefusalCode.PROVIDER_UNAVAILABLE,

@@ -19,17 +19,17 @@ public record StatusActivityImpl(OrderVerifier verifier, Documents documents) im
         String of(RefundKey key, boolean withText);
     }
 
-    private record Asker(RefundKey key, OrderSigner signer) {}
+    private record VerifiedRequest(RefundKey key, OrderSigner signer) {}
 
     @Override
     public @Nullable String status(StatusOrder order) {
-        Asker asker = asker(order);
-        return asker == null
+        VerifiedRequest verified = verify(order);
+        return verified == null
                 ? null
                 : Steps.run(
                         "status",
-                        () -> asker.signer()
-                                .encrypt(documents.of(asker.key(), true), String.valueOf(order.signature())));
+                        () -> verified.signer()
+                                .encrypt(documents.of(verified.key(), true), String.valueOf(order.signature())));
     }
 
     @Override
@@ -40,18 +40,18 @@ public record StatusActivityImpl(OrderVerifier verifier, Documents documents) im
 
     @Nullable
     String readSummary(StatusOrder order) {
-        Asker asker = asker(order);
-        return asker == null
+        VerifiedRequest verified = verify(order);
+        return verified == null
                 ? null
-                : asker.signer().summary(documents.of(asker.key(), false), String.valueOf(order.signature()));
+                : verified.signer().summary(documents.of(verified.key(), false), String.valueOf(order.signature()));
     }
 
     boolean isSigned(StatusOrder order) {
-        return asker(order) != null;
+        return verify(order) != null;
     }
 
     /** Null if the question is malformed, or its signature is wrong. */
-    private @Nullable Asker asker(StatusOrder order) {
+    private @Nullable VerifiedRequest verify(StatusOrder order) {
         String scope = Objects.toString(order.scope(), "");
         String operationKey = Objects.toString(order.operationKey(), "");
         if (!Scope.isValid(scope) || !OperationKey.isValid(operationKey)) {
@@ -60,6 +60,6 @@ public record StatusActivityImpl(OrderVerifier verifier, Documents documents) im
         RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
         OrderSigner signer =
                 verifier.signerOf(key.scope(), String.valueOf(order.signature()), any -> any.status(order));
-        return signer == null ? null : new Asker(key, signer);
+        return signer == null ? null : new VerifiedRequest(key, signer);
     }
 }

@@ -14,18 +14,18 @@ final class AbsenceCheck {
 
     private final LookupPromise promise;
     private final Instant visibleFrom;
-    private final List<Instant> counted;
+    private final List<Instant> notFoundAt;
 
     AbsenceCheck(RefundFacts facts, ProviderContract contract) {
         this.promise = contract.lookup();
         this.visibleFrom = facts.visibleFrom(contract);
-        this.counted = facts.notFoundAfter(visibleFrom);
+        this.notFoundAt = facts.notFoundAfter(visibleFrom);
     }
 
     /** Whether there are enough not-founds, spread as widely as the contract requires. */
     boolean isConfirmed() {
         return promise.findsWithoutId()
-                && counted.size() >= promise.notFoundTimes()
+                && notFoundAt.size() >= promise.notFoundTimes()
                 && spread().compareTo(promise.notFoundSpan()) >= 0;
     }
 
@@ -36,15 +36,15 @@ final class AbsenceCheck {
     }
 
     private Duration spacing() {
-        if (counted.isEmpty()) {
+        if (notFoundAt.isEmpty()) {
             // The next look-up starts the span.
             return Duration.ZERO;
         }
-        int missing = Math.max(1, promise.notFoundTimes() - counted.size());
+        int missing = Math.max(1, promise.notFoundTimes() - notFoundAt.size());
         return promise.notFoundSpan().minus(spread()).dividedBy(missing);
     }
 
     private Duration spread() {
-        return counted.isEmpty() ? Duration.ZERO : Duration.between(counted.getFirst(), counted.getLast());
+        return notFoundAt.isEmpty() ? Duration.ZERO : Duration.between(notFoundAt.getFirst(), notFoundAt.getLast());
     }
 }

@@ -14,7 +14,7 @@ public final class Backoff {
     static final Duration LONGEST = Duration.ofMinutes(5);
 
     /** The longest Retry-After that is obeyed, so that a provider cannot delay a refund indefinitely. */
-    private static final Duration LONGEST_ASKED_FOR = Duration.ofHours(1);
+    private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
 
     // 2^9 seconds already exceed LONGEST; more doublings could overflow.
     private static final int MOST_DOUBLINGS = 9;
@@ -29,7 +29,7 @@ public final class Backoff {
 
     /** A wait equal to the elapsed time, from a second to an hour: for retries that become ever less likely to help. */
     static Duration asLongAgain(Duration passed) {
-        return longer(FIRST, shorter(passed, LONGEST_ASKED_FOR));
+        return longer(FIRST, shorter(passed, LONGEST_RETRY_AFTER));
     }
 
     static Duration longer(Duration a, Duration b) {
@@ -48,7 +48,7 @@ public final class Backoff {
     /** The provider's Retry-After, as far as it is obeyed; zero if the outcome has none. */
     public static Duration askedFor(@Nullable ProviderOutcome outcome) {
         return outcome instanceof ProviderOutcome.NotSent notSent && notSent.retryAfter() != null
-                ? shorter(notSent.retryAfter(), LONGEST_ASKED_FOR)
+                ? shorter(notSent.retryAfter(), LONGEST_RETRY_AFTER)
                 : Duration.ZERO;
     }
 }

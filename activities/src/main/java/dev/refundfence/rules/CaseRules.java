@@ -23,8 +23,8 @@ record CaseRules(PaymentBooks books) {
         for (Refund refund : books.refunds()) {
             CaseReason reason = difference(refund);
             if (reason != null) {
-                String facts = refund.state() + " " + refund.booking() + " " + money(refund) + unpaid();
-                cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), facts));
+                String fingerprint = refund.state() + " " + refund.booking() + " " + payoutsFingerprint(refund) + reversalsFingerprint();
+                cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), fingerprint));
             }
         }
         for (Outflow outflow : books.outflows()) {
@@ -42,7 +42,7 @@ record CaseRules(PaymentBooks books) {
                 + books.sum(Outflow::isConfirmed)
                 - books.captured().minor();
         if (excess > 0) {
-            cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + money(null)));
+            cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
         } else {
             new Payouts(books).repeats(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
         }
@@ -53,7 +53,7 @@ record CaseRules(PaymentBooks books) {
      * What operators accept with a case: all the money that may have paid the refund's debt. They may have accepted it because other
      * money stood in for the missing one, or because one of two payouts had not arrived.
      */
-    private String money(@Nullable Refund refund) {
+    private String payoutsFingerprint(@Nullable Refund refund) {
         return Stream.of(
                         refund == null ? Stream.<Outflow>of() : confirmedFor(refund).stream(),
                         books.unusual(),
@@ -69,7 +69,7 @@ record CaseRules(PaymentBooks books) {
     }
 
     /** What has failed or come back. Operators may have accepted a difference for money that only they had seen, or that was still to come. */
-    private String unpaid() {
+    private String reversalsFingerprint() {
         return books.outflows().stream()
                         .filter(outflow -> !outflow.counts() && outflow.kind() != Kind.UNEXPLAINED)
                         .map(outflow -> outflow.id() + " " + outflow.status().proven())
@@ -109,7 +109,7 @@ record CaseRules(PaymentBooks books) {
                 newest == null ? null : newest.id(),
                 repeat.outflow().id(),
                 newest == null ? books.counted(repeat.outflow()) : newest.amountMinor(),
-                repeat.of().stream().map(payout -> payout.outflow().id()).toList() + " " + money(newest));
+                repeat.of().stream().map(payout -> payout.outflow().id()).toList() + " " + payoutsFingerprint(newest));
     }
 
     @Nullable
@@ -122,16 +122,16 @@ record CaseRules(PaymentBooks books) {
             return refund.isToldPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
         if (paid.size() > 1) {
-            return refund.paidAnotherWay() && leftFor(refund, paid) < refund.amountMinor()
+            return refund.paidAnotherWay() && amountLeftFor(refund, paid) < refund.amountMinor()
                     ? CaseReason.NOT_PAID_AFTER_ALL
                     : CaseReason.PAID_TWICE;
         }
         Outflow only = paid.getFirst();
         Booking booking = refund.booking();
         if (booking != null) {
-            boolean asTold = books.isBooked(only)
+            boolean matchesBooking = books.isBooked(only)
                     && (only.amount() == null || booking.moved().equals(only.amount()));
-            if (!asTold || mayBeMistyped(only)) {
+            if (!matchesBooking || mayBeMistyped(only)) {
                 return CaseReason.BOOKING_DIFFERS;
             }
             return only.isPending() && !only.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
@@ -140,7 +140,7 @@ record CaseRules(PaymentBooks books) {
         if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {
             return CaseReason.SUCCEEDED_AFTER_FAILED;
         }
-        return own || (covers(only) && !only.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+        return own || (coversItsDebts(only) && !only.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
     }
 
     long shortfall(Refund refund, List<Outflow> others) {
@@ -148,7 +148,7 @@ record CaseRules(PaymentBooks books) {
             return 0;
         }
         Booking booking = refund.booking();
-        long told = booking != null
+        long reportedPaid = booking != null
                         && booking.moved().currency().equals(books.captured().currency())
                 ? booking.moved().minor()
                 : refund.amountMinor();
@@ -156,9 +156,9 @@ record CaseRules(PaymentBooks books) {
                         confirmedFor(refund).stream(),
                         others.stream().filter(other -> other.isConfirmed() && books.hasKnownAmount(other)))
                 .distinct()
-                .mapToLong(outflow -> Math.min(books.counted(outflow), told))
+                .mapToLong(outflow -> Math.min(books.counted(outflow), reportedPaid))
                 .sum();
-        return Math.max(0, told - paid);
+        return Math.max(0, reportedPaid - paid);
     }
 
     /** Whether only operators have named it, while the provider names another id for the same refund. */
@@ -172,12 +172,12 @@ record CaseRules(PaymentBooks books) {
     }
 
     /** Whether it is known to be enough for all the refunds that it is said to have paid. */
-    private boolean covers(Outflow outflow) {
+    private boolean coversItsDebts(Outflow outflow) {
         return books.hasKnownAmount(outflow) && books.counted(outflow) >= debtsClosedBy(outflow);
     }
 
     /** What these outflows of the refund leave for it, after the other debts that they are said to have paid. */
-    private long leftFor(Refund refund, List<Outflow> paid) {
+    private long amountLeftFor(Refund refund, List<Outflow> paid) {
         return paid.stream()
                 .mapToLong(
                         outflow -> books.counted(outflow) - Math.max(0, debtsClosedBy(outflow) - refund.amountMinor()))

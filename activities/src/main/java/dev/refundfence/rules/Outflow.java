@@ -179,9 +179,9 @@ public record Outflow(
     /** Whether it has succeeded, and {@code before} was pending, or was a refund that was unproven or that the provider had put in doubt. */
     public boolean hasArrivedSince(Outflow before) {
         OutflowStatus.Doubt doubt = before.status.doubt();
-        boolean wasDoubted = doubt != null && !doubt.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
+        boolean wasContradicted = doubt != null && !doubt.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
         return status.proven() == ReportedRefund.Status.SUCCEEDED
-                && (before.isPending() || (kind == Kind.REFUND && (wasDoubted || before.status.proven() == null)));
+                && (before.isPending() || (kind == Kind.REFUND && (wasContradicted || before.status.proven() == null)));
     }
 
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */

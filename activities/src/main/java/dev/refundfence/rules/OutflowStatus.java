@@ -41,7 +41,7 @@ public record OutflowStatus(
     public record Doubt(Status says, boolean refutable, Instant since, int denials, boolean overdue) {
 
         // Hints come in any order. A look-up may lag behind one of a failure, so no other hint replaces that.
-        private Doubt and(Status also, boolean alsoRefutable) {
+        private Doubt mergedWith(Status also, boolean alsoRefutable) {
             if (says == Status.FAILED && also != Status.FAILED) {
                 return this;
             }
@@ -53,7 +53,7 @@ public record OutflowStatus(
             return new Doubt(also, alsoRefutable && (refutable || says != also), since, 0, overdue);
         }
 
-        private Doubt denied(LookupPromise promise, Instant now) {
+        private Doubt afterDenial(LookupPromise promise, Instant now) {
             return now.isBefore(since.plus(promise.visibilityDelay()))
                     ? this
                     : new Doubt(says, refutable, since, denials + 1, overdue);
@@ -65,7 +65,7 @@ public record OutflowStatus(
                     && !now.isBefore(since.plus(promise.visibilityDelay()).plus(promise.notFoundSpan()));
         }
 
-        private Doubt forPeople() {
+        private Doubt asOverdueHint() {
             return new Doubt(says, refutable, since, denials, true);
         }
     }
@@ -109,7 +109,7 @@ public record OutflowStatus(
                 revives ? State.REPORTED : state,
                 proven,
                 overruled && !revives,
-                doubt == null ? new Doubt(says, refutable, now, 0, false) : doubt.and(says, refutable));
+                doubt == null ? new Doubt(says, refutable, now, 0, false) : doubt.mergedWith(says, refutable));
     }
 
     /** After a file's line about a dispute. Where the provider has proven the loss, the line may be a further amount, so a look-up is due. */
@@ -124,7 +124,7 @@ public record OutflowStatus(
      *
      * @param current whether it is known to be newer than all other proofs
      */
-    public OutflowStatus proven(Status shown, boolean current, boolean failureIsFinal, Instant now) {
+    public OutflowStatus afterProof(Status shown, boolean current, boolean failureIsFinal, Instant now) {
         boolean failed = shown == Status.FAILED;
         boolean contradicts = failed ? state != State.REVERSED : proven == Status.FAILED;
         if (shown == Status.UNKNOWN || (contradicts && !current && !failureIsFinal)) {
@@ -134,8 +134,8 @@ public record OutflowStatus(
                 || (shown == Status.PENDING && proven == Status.SUCCEEDED && !current)) {
             return this;
         }
-        boolean stands = overruled && shown == proven;
-        boolean mayBeNewer = !failed
+        boolean overrulingStands = overruled && shown == proven;
+        boolean hintMayBeNewer = !failed
                 && doubt != null
                 && (doubt.says() == Status.FAILED
                         || doubt.says() == Status.UNKNOWN
@@ -145,7 +145,7 @@ public record OutflowStatus(
             return new OutflowStatus(State.CONFIRMED, shown, false, new Doubt(Status.FAILED, true, now, 0, false));
         }
         return new OutflowStatus(
-                stands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, stands, mayBeNewer ? doubt : null);
+                overrulingStands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, overrulingStands, hintMayBeNewer ? doubt : null);
     }
 
     /** After a look-up that began after the newest hint, and showed the outflow. */
@@ -160,14 +160,14 @@ public record OutflowStatus(
                     || now.isBefore(doubt.since().plus(contract.lookup().visibilityDelay()));
             return mayBeStale
                     ? hinted(shown, false, true, now)
-                    : proven(shown, true, false, now).with(null);
+                    : afterProof(shown, true, false, now).with(null);
         }
-        OutflowStatus after = proven(shown, true, failureIsFinal, now);
+        OutflowStatus after = afterProof(shown, true, failureIsFinal, now);
         Doubt open = after.doubt;
         if (doubt == null || open == null || open.says() != Status.FAILED || after.state == State.REVERSED) {
             return after.with(null);
         }
-        Doubt denied = open.denied(contract.lookup(), now);
+        Doubt denied = open.afterDenial(contract.lookup(), now);
         return denied.refutable() && denied.isRefuted(contract.lookup(), now)
                 ? after.with(null)
                 : after.with(denied).unanswered(contract, now);
@@ -183,13 +183,13 @@ public record OutflowStatus(
         if (doubt == null || !refutable || proven != null) {
             return unanswered(contract, now);
         }
-        Doubt denied = doubt.denied(contract.lookup(), now);
+        Doubt denied = doubt.afterDenial(contract.lookup(), now);
         if (!denied.isRefuted(contract.lookup(), now)) {
             return with(denied);
         }
         // Two operators may have mistyped the id of a real refund, so reversing it is for people too.
         return state == State.CONFIRMED
-                ? with(denied.forPeople())
+                ? with(denied.asOverdueHint())
                 : new OutflowStatus(State.REVERSED, null, overruled, null);
     }
 
@@ -199,13 +199,13 @@ public record OutflowStatus(
      */
     public OutflowStatus noRefund(boolean ofAnotherPayment, Instant now) {
         if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
-            return proven(Status.SUCCEEDED, true, true, now).with(null);
+            return afterProof(Status.SUCCEEDED, true, true, now).with(null);
         }
         if (!overruled || state != State.CONFIRMED) {
             return NONE;
         }
         if (doubt != null) {
-            return with(doubt.forPeople());
+            return with(doubt.asOverdueHint());
         }
         return ofAnotherPayment ? with(new Doubt(Status.SUCCEEDED, true, now, 0, true)) : this;
     }
@@ -237,21 +237,21 @@ public record OutflowStatus(
         boolean changesNoSum = state == State.CONFIRMED
                 && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING)
                 && !isPendingAgain();
-        return with(changesNoSum ? null : doubt.forPeople());
+        return with(changesNoSum ? null : doubt.asOverdueHint());
     }
 
     /** A copy whose doubt is shown to operators as a case at once. A look-up can still end that doubt. */
     public OutflowStatus overdue() {
-        return with(doubt == null ? null : doubt.forPeople());
+        return with(doubt == null ? null : doubt.asOverdueHint());
     }
 
     /** After two operators have confirmed or dismissed it. That stands until the provider proves something new. */
     public OutflowStatus overruledAs(State decided) {
-        return new OutflowStatus(decided, lastWord(), true, null);
+        return new OutflowStatus(decided, currentProof(), true, null);
     }
 
     /** A proven failure is outdated by a hint that has made the outflow count again, or that has become a case. */
-    private @Nullable Status lastWord() {
+    private @Nullable Status currentProof() {
         return proven == Status.FAILED && (state == State.REPORTED || isOverdue()) ? null : proven;
     }
 
@@ -263,7 +263,7 @@ public record OutflowStatus(
         boolean mayHaveFailed = doubt != null && doubt.says() == Status.FAILED;
         return new OutflowStatus(
                 State.CONFIRMED,
-                lastWord(),
+                currentProof(),
                 true,
                 mayHaveFailed ? doubt : new Doubt(Status.SUCCEEDED, true, now, 0, false));
     }

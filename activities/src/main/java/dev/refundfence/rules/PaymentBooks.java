@@ -375,14 +375,14 @@ public final class PaymentBooks {
 
     /** A refund takes the sum of its outflows from the balance, and while it is open at least its order. */
     public Sums sums() {
-        long reserved = open().mapToLong(Refund::amountMinor).sum();
+        long reserved = openRefunds().mapToLong(Refund::amountMinor).sum();
         long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
-        long taken = taken(Outflow::counts);
+        long taken = takenFromBalance(Outflow::counts);
         return new Sums(
                 reserved + summed.reserved(),
                 refunded + summed.refunded(),
                 taken - reserved - refunded,
-                taken - taken(Outflow::isConfirmed),
+                taken - takenFromBalance(Outflow::isConfirmed),
                 Math.max(0, taken + summed.reserved() + summed.refunded() - captured.minor()));
     }
 
@@ -392,7 +392,7 @@ public final class PaymentBooks {
      */
     public boolean isPlain() {
         return read == Read.NOT_NEEDED
-                && open().noneMatch(Refund::byOperator)
+                && openRefunds().noneMatch(Refund::byOperator)
                 && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
                 && outflows.stream()
                         .noneMatch(outflow -> outflow.counts()
@@ -420,8 +420,8 @@ public final class PaymentBooks {
 
     /** What the open refunds reserve that were never sent. Needs books with all refunds. */
     public long unsent() {
-        return open().filter(refund -> !refund.sent())
-                .mapToLong(refund -> uncovered(refund, Outflow::counts))
+        return openRefunds().filter(refund -> !refund.sent())
+                .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
                 .sum();
     }
 
@@ -434,11 +434,11 @@ public final class PaymentBooks {
 
     /** Whether any refund {@linkplain Refund#hasTurn has the turn}. */
     public boolean isTurnTaken() {
-        return open().anyMatch(Refund::hasTurn);
+        return openRefunds().anyMatch(Refund::hasTurn);
     }
 
     boolean isTurnTakenFrom(Refund refund) {
-        return open().anyMatch(other -> other.hasTurn() && other.id() != refund.id());
+        return openRefunds().anyMatch(other -> other.hasTurn() && other.id() != refund.id());
     }
 
     /**
@@ -461,12 +461,12 @@ public final class PaymentBooks {
         return (outflow.isConfirmed() || isBooked(outflow)) && (status.isInDoubt() || status.proven() == null);
     }
 
-    private long taken(Predicate<Outflow> which) {
-        return sum(which) + open().mapToLong(refund -> uncovered(refund, which)).sum();
+    private long takenFromBalance(Predicate<Outflow> which) {
+        return sum(which) + openRefunds().mapToLong(refund -> remainingReservation(refund, which)).sum();
     }
 
     // Money that was paid outside frees no reservation, because our own send may have been executed too.
-    private long uncovered(Refund refund, Predicate<Outflow> which) {
+    private long remainingReservation(Refund refund, Predicate<Outflow> which) {
         return Math.max(
                 0,
                 refund.amountMinor()
@@ -493,8 +493,8 @@ public final class PaymentBooks {
 
     /** The part of a provider's refunded total that no outflow and no open send explains. */
     public long unexplained(long totalMinor) {
-        long sends = open().filter(Refund::sent)
-                .mapToLong(refund -> uncovered(refund, Outflow::counts))
+        long sends = openRefunds().filter(Refund::sent)
+                .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
                 .sum();
         return Math.max(
                 0,
@@ -565,7 +565,7 @@ public final class PaymentBooks {
         return outflows.stream().filter(outflow -> outflow.counts() && !isPlain(outflow));
     }
 
-    private Stream<Refund> open() {
+    private Stream<Refund> openRefunds() {
         return refunds.values().stream().filter(refund -> !refund.state().isClosed());
     }
 

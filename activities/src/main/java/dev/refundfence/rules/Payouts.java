@@ -53,7 +53,7 @@ record Payouts(PaymentBooks books) {
     }
 
     private boolean areTwoDebts(Payout payout, Payout other) {
-        if (isOwedBeside(payout, other) || isOwedBeside(other, payout)) {
+        if (wasAnsweredBothOwed(payout, other) || wasAnsweredBothOwed(other, payout)) {
             return true;
         }
         if (isOurSend(other)) {
@@ -70,15 +70,15 @@ record Payouts(PaymentBooks books) {
     /** Whether a refund was booked as it, as ordered, and its caller never heard that it was unpaid. */
     private boolean isOurSend(Payout payout) {
         Outflow outflow = payout.outflow();
-        return books.isBooked(outflow) && owner(payout).explains(outflow, books.counted(outflow));
+        return books.isBooked(outflow) && refundOf(payout).explains(outflow, books.counted(outflow));
     }
 
-    private Refund owner(Payout payout) {
+    private Refund refundOf(Payout payout) {
         return books.refund(Objects.requireNonNull(payout.outflow().pays()));
     }
 
     /** Whether two operators have answered "both are owed" about the other payout, or about all that it is for. */
-    private boolean isOwedBeside(Payout payout, Payout other) {
+    private boolean wasAnsweredBothOwed(Payout payout, Payout other) {
         return isOnlyFor(
                 payout,
                 refund -> books.isAlsoOwed(refund, answer -> answer.knew(other.outflow()))
@@ -87,7 +87,7 @@ record Payouts(PaymentBooks books) {
 
     /** Whether all of its money is for refunds that pass the test. What exceeds their orders may be for any debt. */
     private boolean isOnlyFor(Payout payout, Predicate<Refund> test) {
-        List<Refund> refunds = isOurSend(payout) ? List.of(owner(payout)) : payout.refunds();
+        List<Refund> refunds = isOurSend(payout) ? List.of(refundOf(payout)) : payout.refunds();
         return !refunds.isEmpty()
                 && books.counted(payout.outflow())
                         <= refunds.stream().mapToLong(Refund::amountMinor).sum()
@@ -96,7 +96,7 @@ record Payouts(PaymentBooks books) {
 
     /** Whether the rules of that send have seen it, and knew which refunds the two would be used for. */
     private boolean wasKnownToSend(Payout payout, Payout send) {
-        Refund sent = owner(send);
+        Refund sent = refundOf(send);
         Instant firstAsked = books.firstAsked(sent);
         Outflow outflow = payout.outflow();
         // Money that we heard of only later counts as known if it was old, and would not have stopped that send.
@@ -115,13 +115,13 @@ record Payouts(PaymentBooks books) {
         Outflow outflow = payout.outflow();
         return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
                 && !outflow.leftBefore(
-                        Objects.requireNonNull(owner(send).booking()).at())
+                        Objects.requireNonNull(refundOf(send).booking()).at())
                 && !outflow.leftBefore(Objects.requireNonNull(send.outflow().confirmedAt()));
     }
 
     /** Dates alone prove nothing: a dispute takes weeks, a transfer may be recorded late, and our send may have been pending again unseen. */
     private boolean isForAnotherDebt(Payout payout, Payout send) {
-        Refund sent = owner(send);
+        Refund sent = refundOf(send);
         Outflow outflow = payout.outflow();
         // Support may have heard of a failure, but not of the retry.
         boolean mayLookUnpaid =

@@ -63,7 +63,7 @@ public record RefundFacts(
 
     /** Whether a send was declined, and since then no read has shown a cause and no person has been asked. */
     public boolean isRefusalUnexplained() {
-        List<Call> since = trailing(call -> !call.isDeclined());
+        List<Call> since = latestCallsWhile(call -> !call.isDeclined());
         return since.size() < calls.size()
                 && since.stream()
                         .map(Call::stopReason)
@@ -86,16 +86,16 @@ public record RefundFacts(
 
     /** When the latest send began or may have begun, whatever its outcome; empty if none has. */
     public Optional<Instant> lastSendBegunAt() {
-        return latestOrLost(begunSends());
+        return latestStartIncludingLost(begunSends());
     }
 
     /** When the latest send began or may have begun that has got no answer; empty if there is none. */
     public Optional<Instant> lastUnansweredSendAt() {
-        return latestOrLost(
+        return latestStartIncludingLost(
                 openSends().stream().filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
     }
 
-    private Optional<Instant> latestOrLost(Stream<Call> sends) {
+    private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
         return Stream.concat(sends.map(Call::begun), Stream.ofNullable(doubt()).map(Doubt::until))
                 .max(Comparator.naturalOrder());
     }
@@ -193,7 +193,7 @@ public record RefundFacts(
 
     /** The latest consecutive look-ups that returned no refund, oldest first. */
     public List<Call> trailingInconclusive() {
-        return trailing(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
+        return latestCallsWhile(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
     }
 
     /**
@@ -220,7 +220,7 @@ public record RefundFacts(
     Optional<Instant> unknownSince() {
         return doubt() == null || !openSends().isEmpty()
                 ? underWaySince()
-                : trailing(call -> call.kind() == NextAction.RECONCILE
+                : latestCallsWhile(call -> call.kind() == NextAction.RECONCILE
                                 && call.isInconclusive()
                                 && !Call.NOT_FOUND.equals(call.outcome()))
                         .stream()
@@ -238,7 +238,7 @@ public record RefundFacts(
         return calls.stream().filter(call -> call.kind() == NextAction.SEND && call.calledAt() != null);
     }
 
-    private List<Call> trailing(Predicate<Call> of) {
+    private List<Call> latestCallsWhile(Predicate<Call> of) {
         int from = calls.size();
         while (from > 0 && of.test(calls.get(from - 1))) {
             from--;

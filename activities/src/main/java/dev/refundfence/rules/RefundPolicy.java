@@ -111,8 +111,8 @@ public final class RefundPolicy {
     private Decision onFailed(Failed failed) {
         // With one open send, that send failed. With several, a provider that executes failed refunds again may still
         // pay when another arrives, so wait until none can arrive any more.
-        boolean another = facts.openSends().size() > 1 || facts.doubt() != null;
-        if (!another || contract.key().resend().leavesFailedAlone() || isFailureFinal()) {
+        boolean hasOtherSend = facts.openSends().size() > 1 || facts.doubt() != null;
+        if (!hasOtherSend || contract.key().resend().leavesFailedAlone() || isFailureFinal()) {
             return onFinalFailure(failed);
         }
         String text = "failed (" + failed.code() + "), but another send may have arrived since";
@@ -128,9 +128,9 @@ public final class RefundPolicy {
             return new Fail(failed.code());
         }
         String text = "failed (" + failed.code() + ")";
-        Decision inDoubt = inDoubt(text);
-        if (inDoubt != null) {
-            return inDoubt;
+        Decision afterLostCommits = decideAfterLostCommits(text);
+        if (afterLostCommits != null) {
+            return afterLostCommits;
         }
         // From the review, an operator can have the refund sent under a new key, so no send of ours may still be
         // under way. Unless the provider has accepted one of our sends, the failure may be that of a refund which
@@ -149,9 +149,9 @@ public final class RefundPolicy {
         if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
         }
-        Decision inDoubt = inDoubt(text);
-        if (inDoubt != null) {
-            return inDoubt;
+        Decision afterLostCommits = decideAfterLostCommits(text);
+        if (afterLostCommits != null) {
+            return afterLostCommits;
         }
         if (!facts.everySendWasDeclined()) {
             return mayAskByResend(declined)
@@ -188,7 +188,7 @@ public final class RefundPolicy {
     }
 
     /** For an outcome that says "not paid" while commits may be lost; null if it can be taken at its word. */
-    private @Nullable Decision inDoubt(String text) {
+    private @Nullable Decision decideAfterLostCommits(String text) {
         Doubt doubt = facts.doubt();
         if (doubt == null || endsDoubt(facts, contract)) {
             return null;
@@ -256,7 +256,7 @@ public final class RefundPolicy {
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
         // One decision closes a webhook gap for all refunds, so no refund goes to review for it.
-        if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).plus(grace).isPositive() && !isNewFault(reason, wait)) {
+        if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).plus(grace).isPositive() && !isFirstStopForNewCause(reason, wait)) {
             return giveUp(wait, why);
         }
         int tries = facts.stoppedCalls().size();
@@ -269,14 +269,14 @@ public final class RefundPolicy {
             case TOTAL_DIFFERS -> backoff(tries);
             default -> Backoff.atLeastAsAsked(Backoff.after(tries), notSent);
         };
-        return new Reschedule(sameAction(), Backoff.longer(Backoff.FIRST, pause), why);
+        return new Reschedule(actionToRetry(), Backoff.longer(Backoff.FIRST, pause), why);
     }
 
     /**
      * Whether this is the first stop after the limit, and has another cause than the stops before it. For example, a refund waits a whole
      * day for a report to be refuted, and its send then gets one 429. That send is tried once more.
      */
-    private boolean isNewFault(StopReason reason, Wait wait) {
+    private boolean isFirstStopForNewCause(StopReason reason, Wait wait) {
         Wait before = facts.waitBefore();
         return before != null && before.cause() != reason && reason == wait.cause() && stopsAfterLimit(wait) == 1;
     }
@@ -291,10 +291,10 @@ public final class RefundPolicy {
     // The limit begins anew at the latest pause or resume, because nothing is sent during a pause.
     private Duration timeLeft(Wait wait) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
-        boolean takesItsOwnTime = SendRules.consequence(wait.cause()).effect() == SendRules.Effect.WAIT;
+        boolean isLongWait = SendRules.consequence(wait.cause()).effect() == SendRules.Effect.WAIT;
         Duration limit = wait.cause() == StopReason.NOT_CAPTURED
                 ? CAPTURE_WITHIN
-                : takesItsOwnTime ? limits.pendingFor() : limits.unknownFor();
+                : isLongWait ? limits.pendingFor() : limits.unknownFor();
         Instant changed = facts.pauseChangedAt();
         Instant since = changed != null && changed.isAfter(wait.since()) ? changed : wait.since();
         return Duration.between(now, deadline(limit, since));
@@ -309,7 +309,7 @@ public final class RefundPolicy {
                 why);
     }
 
-    private NextAction sameAction() {
+    private NextAction actionToRetry() {
         // Retry a resend only while resending is still allowed. If the key expired during the outage, look up instead.
         boolean maySend = facts.openSends().isEmpty()
                 || isResendAllowedNow()
@@ -353,9 +353,9 @@ public final class RefundPolicy {
 
     private Decision onNotFound(NotFound notFound) {
         String text = "the provider knows nothing of it (" + notFound.how() + ")";
-        Decision inDoubt = contract.lookup().findsWithoutId() ? inDoubt(text) : null;
-        if (inDoubt != null) {
-            return inDoubt;
+        Decision afterLostCommits = contract.lookup().findsWithoutId() ? decideAfterLostCommits(text) : null;
+        if (afterLostCommits != null) {
+            return afterLostCommits;
         }
         if (facts.openSends().isEmpty()) {
             return sendNow();

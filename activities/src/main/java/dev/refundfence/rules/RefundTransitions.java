@@ -69,11 +69,11 @@ public final class RefundTransitions {
             new Row(RETURNED, Cause.ALREADY_PAID, RETURNED, PAID_ANOTHER_WAY));
 
     /** The table's key. */
-    private record Before(@Nullable RefundState from, Cause cause) {}
+    private record Key(@Nullable RefundState from, Cause cause) {}
 
     // The collector refuses two rows for the same state and cause.
-    private static final Map<Before, Row> TABLE =
-            ROWS.stream().collect(Collectors.toUnmodifiableMap(row -> new Before(row.from(), row.cause()), row -> row));
+    private static final Map<Key, Row> TABLE =
+            ROWS.stream().collect(Collectors.toUnmodifiableMap(row -> new Key(row.from(), row.cause()), row -> row));
 
     private RefundTransitions() {}
 
@@ -84,7 +84,7 @@ public final class RefundTransitions {
 
     /** The row for that state and cause. Throws {@link IllegalStateException} if there is none, which is a bug in the calling code. */
     public static Row of(@Nullable RefundState from, Cause cause) {
-        Row row = TABLE.get(new Before(from, cause));
+        Row row = TABLE.get(new Key(from, cause));
         if (row == null) {
             throw new IllegalStateException(
                     "no transition from " + (from == null ? "nothing" : from.word()) + " by " + cause.word());

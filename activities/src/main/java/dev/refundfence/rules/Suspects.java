@@ -162,8 +162,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
         }
         // A caller's refund need not be sent yet, because both sends may begin at once. But it may be stopped by this
         // one.
-        boolean yields = other.byOperator() || books.mayReplaceAnother(refund) || refund.sent();
-        return shown != null && shown < other.id() && (mayBePaid || !yields);
+        boolean otherGivesWay = other.byOperator() || books.mayReplaceAnother(refund) || refund.sent();
+        return shown != null && shown < other.id() && (mayBePaid || !otherGivesWay);
     }
 
     /** Whether it is still open, or succeeded only after this refund's debt may first have been asked for. */

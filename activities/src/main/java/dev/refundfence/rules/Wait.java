@@ -31,11 +31,11 @@ public record Wait(StopReason cause, Instant since) {
      * a 429 does not restart the three days for a capture, and the provider's daily batch does not restart the day of an outage.
      */
     Wait after(StopReason next, Instant at) {
-        int heavier = Integer.compare(weight(next), weight(cause));
-        return heavier < 0 ? this : new Wait(next, heavier > 0 ? at : since);
+        int comparison = Integer.compare(priority(next), priority(cause));
+        return comparison < 0 ? this : new Wait(next, comparison > 0 ? at : since);
     }
 
-    private static int weight(StopReason cause) {
+    private static int priority(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
             // A read that shows one of these has disproved those before it.

@@ -50,15 +50,15 @@ class OutflowStatusTest {
             new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
             new Terms(false, true, Map.of()));
 
-    private static final OutflowStatus PAID = NONE.proven(SUCCEEDED, false, true, START);
-    private static final OutflowStatus CAME_BACK = PAID.proven(FAILED, false, true, START);
+    private static final OutflowStatus PAID = NONE.afterProof(SUCCEEDED, false, true, START);
+    private static final OutflowStatus CAME_BACK = PAID.afterProof(FAILED, false, true, START);
     private static final OutflowStatus IN_A_FILE = NONE.hinted(SUCCEEDED, true, true, START);
     private static final OutflowStatus IN_A_WEBHOOK = NONE.hinted(SUCCEEDED, false, true, START);
 
     @Test
     void a_second_failure_beats_operators_who_booked_a_refund_that_was_reported_as_executed_again() {
         OutflowStatus booked = OutflowStatus.NONE
-                .proven(Status.FAILED, true, false, START)
+                .afterProof(Status.FAILED, true, false, START)
                 .hinted(Status.SUCCEEDED, false, false, START)
                 .booked(START);
 
@@ -112,7 +112,7 @@ class OutflowStatusTest {
         assertThat(doubted.needsLookUp()).isTrue();
         assertThat(doubted.shown(PENDING, true, CONTRACT, START).proven()).isEqualTo(PENDING);
         assertThat(doubted.shown(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
-        assertThat(doubted.proven(SUCCEEDED, false, true, START).isInDoubt()).isTrue();
+        assertThat(doubted.afterProof(SUCCEEDED, false, true, START).isInDoubt()).isTrue();
         assertThat(doubted.unanswered(CONTRACT, NEXT_DAY).isOverdue()).isTrue();
         assertThat(doubted.unanswered(ProviderContract.SILENT, NEXT_DAY)).isEqualTo(PAID);
     }
@@ -122,7 +122,7 @@ class OutflowStatusTest {
         OutflowStatus early = NONE.hinted(FAILED, false, true, START);
         assertThat(early.needsLookUp()).isFalse();
 
-        OutflowStatus after = early.hinted(SUCCEEDED, false, true, START).proven(SUCCEEDED, false, true, START);
+        OutflowStatus after = early.hinted(SUCCEEDED, false, true, START).afterProof(SUCCEEDED, false, true, START);
 
         assertThat(after.state()).isEqualTo(CONFIRMED);
         assertThat(after.needsLookUp()).isTrue();
@@ -131,7 +131,7 @@ class OutflowStatusTest {
     @Test
     void a_final_failure_beats_a_success_until_a_later_look_up_shows_that_success() {
         assertThat(CAME_BACK.state()).isEqualTo(REVERSED);
-        assertThat(CAME_BACK.proven(SUCCEEDED, true, true, START)).isEqualTo(CAME_BACK);
+        assertThat(CAME_BACK.afterProof(SUCCEEDED, true, true, START)).isEqualTo(CAME_BACK);
 
         OutflowStatus doubted = CAME_BACK.hinted(SUCCEEDED, false, true, START);
         assertThat(doubted.state()).isEqualTo(REVERSED);
@@ -145,29 +145,29 @@ class OutflowStatusTest {
 
     @Test
     void where_failed_refunds_are_executed_again_only_a_current_proof_settles_a_contradiction() {
-        assertThat(CAME_BACK.proven(SUCCEEDED, false, false, START).state()).isEqualTo(REPORTED);
-        assertThat(CAME_BACK.proven(SUCCEEDED, true, false, START)).isEqualTo(PAID);
+        assertThat(CAME_BACK.afterProof(SUCCEEDED, false, false, START).state()).isEqualTo(REPORTED);
+        assertThat(CAME_BACK.afterProof(SUCCEEDED, true, false, START)).isEqualTo(PAID);
 
-        OutflowStatus doubted = PAID.proven(FAILED, false, false, START);
+        OutflowStatus doubted = PAID.afterProof(FAILED, false, false, START);
         assertThat(doubted.state()).isEqualTo(CONFIRMED);
         assertThat(doubted.shown(FAILED, false, CONTRACT, START)).isEqualTo(CAME_BACK);
     }
 
     @Test
     void a_pending_outflow_counts_and_is_polled_and_an_old_proof_does_not_make_it_pending_again() {
-        OutflowStatus pending = NONE.proven(PENDING, false, true, START);
+        OutflowStatus pending = NONE.afterProof(PENDING, false, true, START);
 
         assertThat(pending.state()).isEqualTo(CONFIRMED);
         assertThat(pending.needsLookUp()).isTrue();
-        assertThat(PAID.proven(PENDING, false, true, START).needsLookUp()).isFalse();
-        assertThat(PAID.proven(PENDING, true, true, START)).isEqualTo(pending);
+        assertThat(PAID.afterProof(PENDING, false, true, START).needsLookUp()).isFalse();
+        assertThat(PAID.afterProof(PENDING, true, true, START)).isEqualTo(pending);
     }
 
     @Test
     void only_a_look_up_that_began_after_a_reported_change_answers_it() {
         OutflowStatus changed = PAID.hinted(UNKNOWN, false, true, START);
 
-        assertThat(changed.proven(SUCCEEDED, false, true, START).needsLookUp()).isTrue();
+        assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookUp()).isTrue();
         assertThat(changed.shown(UNKNOWN, true, CONTRACT, START).needsLookUp()).isTrue();
         assertThat(changed.shown(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
     }
@@ -204,13 +204,13 @@ class OutflowStatusTest {
 
     @Test
     void a_dismissal_stands_until_the_provider_says_something_new() {
-        OutflowStatus dismissed = NONE.proven(PENDING, false, true, START).overruledAs(REVERSED);
+        OutflowStatus dismissed = NONE.afterProof(PENDING, false, true, START).overruledAs(REVERSED);
 
         assertThat(dismissed.hinted(SUCCEEDED, true, true, START).state()).isEqualTo(REVERSED);
         assertThat(dismissed.hinted(PENDING, false, true, START).state()).isEqualTo(REVERSED);
         assertThat(dismissed.hinted(SUCCEEDED, false, true, START).state()).isEqualTo(REPORTED);
-        assertThat(dismissed.proven(PENDING, true, true, START)).isEqualTo(dismissed);
-        assertThat(dismissed.proven(SUCCEEDED, false, true, START)).isEqualTo(PAID);
+        assertThat(dismissed.afterProof(PENDING, true, true, START)).isEqualTo(dismissed);
+        assertThat(dismissed.afterProof(SUCCEEDED, false, true, START)).isEqualTo(PAID);
     }
 
     @Test
@@ -219,7 +219,7 @@ class OutflowStatusTest {
 
         assertThat(revived.state()).isEqualTo(REPORTED);
         assertThat(revived.noRefund(false, START)).isEqualTo(NONE);
-        assertThat(NONE.proven(PENDING, false, true, START)
+        assertThat(NONE.afterProof(PENDING, false, true, START)
                         .noRefund(false, START)
                         .state())
                 .isEqualTo(CONFIRMED);
@@ -259,7 +259,7 @@ class OutflowStatusTest {
                 open.addAll(withoutProof(status));
                 open.addAll(List.of(status.overruledAs(CONFIRMED), status.overruledAs(REVERSED), status.booked(START)));
                 for (Status shown : Status.values()) {
-                    open.add(status.proven(shown, false, true, START));
+                    open.add(status.afterProof(shown, false, true, START));
                     open.add(status.shown(shown, true, CONTRACT, START));
                 }
             }

@@ -72,7 +72,7 @@ final class OperatorView {
     /** Returns the write's summary. */
     String called(CallReport report) {
         lastOutcome = report.heard();
-        show();
+        setCurrentDetails();
         return "attempt " + now.attempt() + " heard " + lastOutcome;
     }
 
@@ -88,10 +88,10 @@ final class OperatorView {
         Duration due = status.dueIn();
         if (due == null) {
             boolean held = status.state() == RefundState.READY;
-            idle(status, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
+            updateAndUpsert(status, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
             return;
         }
-        String then = status.state() == RefundState.RUNNING
+        String nextStep = status.state() == RefundState.RUNNING
                 ? "take over from the claim that holds it"
                 : status.nextAction().word()
                         + (status.reason() == null ? "" : " (" + OperatorText.line(status.reason()) + ")");
@@ -99,12 +99,12 @@ final class OperatorView {
                 Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(due).truncatedTo(ChronoUnit.SECONDS);
         String when =
                 due.isZero() ? "when the dispatcher admits it" : "at " + at + " (in " + OperatorText.time(due) + ")";
-        idle(status, then + ", " + when);
+        updateAndUpsert(status, nextStep + ", " + when);
     }
 
-    private void idle(RefundStatus status, String then) {
-        update(status, then);
-        write();
+    private void updateAndUpsert(RefundStatus status, String nextStep) {
+        update(status, nextStep);
+        upsertAttributesAndMemo();
     }
 
     /** Returns the run's result. {@code status}: null if there is no such refund. */
@@ -112,22 +112,22 @@ final class OperatorView {
         if (status == null) {
             return refused(new RefundResult(RefundResult.NOT_FOUND, null, RefundResult.NOT_FOUND));
         }
-        idle(status, "nothing: it is closed");
+        updateAndUpsert(status, "nothing: it is closed");
         return ClientResults.outcome(status);
     }
 
     RefundResult refused(RefundResult result) {
         now = new RefundView(result.state(), null, 0, result.code(), null);
         next = "nothing: it was refused";
-        show();
-        write();
+        setCurrentDetails();
+        upsertAttributesAndMemo();
         return result;
     }
 
     void cancelRefused() {
         cancelRefused = true;
-        show();
-        write();
+        setCurrentDetails();
+        upsertAttributesAndMemo();
     }
 
     /** Also passed on continue-as-new: Temporal carries search attributes over, but not the memo. */
@@ -137,15 +137,15 @@ final class OperatorView {
         return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line : line);
     }
 
-    void update(RefundStatus status, String then) {
+    void update(RefundStatus status, String nextStep) {
         refund = status;
-        next = then;
+        next = nextStep;
         title = "REFUND " + status.amount() + " of " + status.paymentId();
         now = ClientResults.view(status);
-        show();
+        setCurrentDetails();
     }
 
-    private void show() {
+    private void setCurrentDetails() {
         Workflow.setCurrentDetails(String.join(
                 "\n",
                 cancelRefused ? "**" + RefundStarts.CANCEL_REFUSED + "**\n\n" + title : title,
@@ -159,7 +159,7 @@ final class OperatorView {
                 "- next: " + next));
     }
 
-    private void write() {
+    private void upsertAttributesAndMemo() {
         if (!now.equals(writtenAttributes)) {
             writtenAttributes = now;
             boolean inReview = now.state().equals(RefundState.MANUAL_REVIEW.word());

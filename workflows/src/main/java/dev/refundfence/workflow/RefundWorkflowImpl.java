@@ -53,9 +53,9 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     /** Receives the order before the first update can arrive. */
     @WorkflowInit
     public RefundWorkflowImpl(RefundOrder order) {
-        RefundOrder own = RunRequests.orUnreadable(order);
-        this.view = new OperatorView(own);
-        this.requests = new RunRequests(own, view);
+        RefundOrder input = RunRequests.orUnreadable(order);
+        this.view = new OperatorView(input);
+        this.requests = new RunRequests(input, view);
     }
 
     private RefundResult processUntilClosed(RefundKey key) {
@@ -131,7 +131,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         CompletablePromise<RefundResult> result = Workflow.newPromise();
         Workflow.newDetachedCancellationScope(() -> {
                     result.complete(acceptAndProcess());
-                    beforeEnd();
+                    prepareToEndRun();
                 })
                 .run();
         return result.get();
@@ -166,7 +166,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     private void continueAsNewIfLong() {
         if (isHistoryLong()) {
-            beforeEnd();
+            prepareToEndRun();
             ContinueAsNewOptions options =
                     ContinueAsNewOptions.newBuilder().setMemo(view.memo()).build();
             Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(requests.name());
@@ -177,7 +177,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         return Workflow.getInfo().isContinueAsNewSuggested();
     }
 
-    private void beforeEnd() {
+    private void prepareToEndRun() {
         Workflow.await(Workflow::isEveryHandlerFinished);
         if (cancelRequest.isCompleted()) {
             // Otherwise the SDK would close this run as "Canceled", whatever it returns.

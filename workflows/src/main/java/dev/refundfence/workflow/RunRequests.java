@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
 final class RunRequests {
     private static final RefundOrder UNREADABLE = RefundOrder.stored("", "");
 
-    private final RefundOrder own;
+    private final RefundOrder input;
     private final OperatorView view;
     // Null in a run that was started with only the name of a stored refund.
-    private final @Nullable CompletablePromise<AcceptAnswer> ownAnswer;
+    private final @Nullable CompletablePromise<AcceptAnswer> inputAnswer;
 
     private boolean woken;
     private boolean callerWaits;
     // One acceptance may serve several updates, and only the first gets "accepted".
     private boolean acceptedReported;
-    private int accepting;
+    private int acceptsInProgress;
 
-    RunRequests(RefundOrder own, OperatorView view) {
-        this.own = own;
+    RunRequests(RefundOrder input, OperatorView view) {
+        this.input = input;
         this.view = view;
-        this.ownAnswer = RefundOrders.storedKey(own) == null ? Workflow.newPromise() : null;
+        this.inputAnswer = RefundOrders.storedKey(input) == null ? Workflow.newPromise() : null;
     }
 
     /** A missing or unreadable order arrives as null. Throwing would block the run permanently. */
@@ -42,30 +42,30 @@ final class RunRequests {
 
     /** An order that only names this run's refund. */
     RefundOrder name() {
-        return RefundOrder.stored(own.scope(), own.operationKey());
+        return RefundOrder.stored(input.scope(), input.operationKey());
     }
 
     /** Stores the order that started the run, if any. Returns the run's result if nothing is left to do; else null. */
     @Nullable
     RefundResult acceptOwnOrder() {
-        if (ownAnswer == null) {
+        if (inputAnswer == null) {
             return null;
         }
-        ownAnswer.complete(store(own));
+        inputAnswer.complete(store(input));
         // An update or an HTTP request may have stored a different order under this key.
-        return isEmpty() || RefundOrders.storedKey(name()) == null ? ClientResults.nothingToDo(ownAnswer.get()) : null;
+        return isEmpty() || RefundOrders.storedKey(name()) == null ? ClientResults.nothingToDo(inputAnswer.get()) : null;
     }
 
     AcceptAnswer accept(RefundOrder order) {
         // Only an acceptance in progress is shared: the database may have lost the row of a finished one.
-        AcceptAnswer answer = ownAnswer != null && !ownAnswer.isCompleted() && order.equals(own)
-                ? shared(ownAnswer.get())
+        AcceptAnswer answer = inputAnswer != null && !inputAnswer.isCompleted() && order.equals(input)
+                ? shareAnswer(inputAnswer.get())
                 : store(order);
         callerWaits |= ClientResults.callMayFollow(answer);
         return answer;
     }
 
-    private AcceptAnswer shared(AcceptAnswer answer) {
+    private AcceptAnswer shareAnswer(AcceptAnswer answer) {
         if (acceptedReported && answer instanceof AcceptAnswer.Accepted first) {
             return new AcceptAnswer.AlreadyAccepted(first.refund());
         }
@@ -79,7 +79,7 @@ final class RunRequests {
                     RefusalCode.BODY_INVALID,
                     "the order must be a JSON object with the fields and types of RefundOrder");
         }
-        accepting++;
+        acceptsInProgress++;
         try {
             AcceptAnswer answer =
                     intake("accept " + RefundOrders.describe(order)).accept(order);
@@ -87,13 +87,13 @@ final class RunRequests {
             view.accepted(answer);
             return answer;
         } finally {
-            accepting--;
+            acceptsInProgress--;
         }
     }
 
     CancelAnswer cancel(@Nullable String signature) {
         // A cancel that overtook an acceptance would find no row, and the refund would then be sent.
-        Workflow.await(() -> accepting == 0 && (ownAnswer == null || ownAnswer.isCompleted()));
+        Workflow.await(() -> acceptsInProgress == 0 && (inputAnswer == null || inputAnswer.isCompleted()));
         CancelAnswer answer = step("cancel " + RefundOrders.describe(name())).cancel(name().signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {
             view.update(done.status(), "claim");

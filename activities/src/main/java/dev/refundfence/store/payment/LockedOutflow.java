@@ -178,7 +178,7 @@ public final class LockedOutflow {
                 && report.status() == Status.SUCCEEDED) {
             status = status.hinted(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
         }
-        set(status.proven(report.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
+        set(status.afterProof(report.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
         // The reply to our call may be older than the stored proof. If one says "pending" and the other "succeeded",
         // only a new look-up tells which is current.
         boolean mayBeSlow = origin.source() == Outflow.Source.SEND

@@ -15,22 +15,22 @@ public final class ClientSecrets {
      * @param clients the settings prefix of the clients
      * @param scope the client's name there
      * @param texts one, or two during a rotation
-     * @param faults receives one line per fault, naming the key and the fix but never a secret
+     * @param errors receives one line per fault, naming the key and the fix but never a secret
      */
-    public static List<SigningSecret> read(String clients, String scope, List<String> texts, List<String> faults) {
+    public static List<SigningSecret> read(String clients, String scope, List<String> texts, List<String> errors) {
         String key = clients + "." + scope;
         if (!Scope.isValid(scope)) {
-            faults.add(key + ": a caller is named by 1 to 64 characters of a-z 0-9 -");
+            errors.add(key + ": a caller is named by 1 to 64 characters of a-z 0-9 -");
         }
         if (texts.isEmpty() || texts.size() > SignatureVerifier.MAX_SECRETS) {
-            faults.add(key + ".secrets must be one, or two while the caller changes from one to the other");
+            errors.add(key + ".secrets must be one, or two while the caller changes from one to the other");
         }
         List<SigningSecret> secrets = new ArrayList<>();
         for (String text : texts) {
             try {
                 secrets.add(SigningSecret.of(text));
             } catch (IllegalArgumentException invalid) {
-                faults.add(key + ".secrets: " + invalid.getMessage());
+                errors.add(key + ".secrets: " + invalid.getMessage());
             }
         }
         return secrets;

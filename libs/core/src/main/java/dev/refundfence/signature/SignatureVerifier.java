@@ -115,14 +115,14 @@ public final class SignatureVerifier {
 
         /** Parses both headers, which must match the profile for this request. */
         static ParsedSignature read(Signable request, String input, String signature) throws BrokenRuleException {
-            if (!(only("Signature-Input", input) instanceof InnerList covered) || !covers(covered, request)) {
+            if (!(onlyMember("Signature-Input", input) instanceof InnerList covered) || !covers(covered, request)) {
                 throw new BrokenRuleException(request.components().keySet().stream()
                         .collect(Collectors.joining(
                                 "\" \"",
                                 "Signature-Input must cover exactly these components, in this order: (\"",
                                 "\")")));
             }
-            if (!(only("Signature", signature) instanceof ByteSequenceItem bytes) || !isBare(bytes)) {
+            if (!(onlyMember("Signature", signature) instanceof ByteSequenceItem bytes) || !hasNoParameters(bytes)) {
                 throw new BrokenRuleException("Signature must be " + Profile.LABEL + "=:<base64>:");
             }
             Parameters parameters = covered.getParams();
@@ -152,7 +152,7 @@ public final class SignatureVerifier {
         }
 
         /** The member under the profile's label. */
-        private static @Nullable ListElement<?> only(String name, String header) throws BrokenRuleException {
+        private static @Nullable ListElement<?> onlyMember(String name, String header) throws BrokenRuleException {
             try {
                 var members = Parser.parseDictionary(header).get();
                 require(
@@ -167,14 +167,14 @@ public final class SignatureVerifier {
         // Exactly these, in this order: a signature without the key or the digest would also be valid for another
         // request.
         private static boolean covers(InnerList covered, Signable request) {
-            return covered.get().stream().allMatch(item -> item instanceof StringItem && isBare(item))
+            return covered.get().stream().allMatch(item -> item instanceof StringItem && hasNoParameters(item))
                     && covered.get().stream()
                             .<Object>map(Item::get)
                             .toList()
                             .equals(List.copyOf(request.components().keySet()));
         }
 
-        private static boolean isBare(Parametrizable<?> item) {
+        private static boolean hasNoParameters(Parametrizable<?> item) {
             return item.getParams().isEmpty();
         }
     }

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class HeaderLimit implements Filter {
 
     // In characters. The longest header of our own clients, Signature-Input, has under 400.
-    private static final int LONGEST = 2_048;
+    private static final int MAX_HEADER_LENGTH = 2_048;
 
     @Override
     public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)
@@ -30,12 +30,12 @@ public final class HeaderLimit implements Filter {
         HttpServletRequest request = (HttpServletRequest) received;
         for (String name : Collections.list(request.getHeaderNames())) {
             // Parsers join the lines of a repeated header.
-            if (!isOfBrowser(name)
-                    && !isToken(request, name)
+            if (!isSetByBrowser(name)
+                    && !isJwt(request, name)
                     && String.join(",", Collections.list(request.getHeaders(name)))
                                     .length()
-                            > LONGEST) {
-                refuse(response, "the header " + name + " may have at most " + LONGEST + " characters");
+                            > MAX_HEADER_LENGTH) {
+                refuse(response, "the header " + name + " may have at most " + MAX_HEADER_LENGTH + " characters");
                 return;
             }
         }
@@ -66,13 +66,13 @@ public final class HeaderLimit implements Filter {
     }
 
     // A JWT of a single sign-on, which grows with its owner's groups.
-    private static boolean isToken(HttpServletRequest request, String name) {
+    private static boolean isJwt(HttpServletRequest request, String name) {
         return name.equalsIgnoreCase(HttpHeaders.AUTHORIZATION)
                 && request.getHeader(name).startsWith("Bearer eyJ");
     }
 
     // A person cannot shorten these. Tomcat's limit of 8 KiB for all headers together bounds them.
-    private static boolean isOfBrowser(String name) {
+    private static boolean isSetByBrowser(String name) {
         return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);
     }
 }

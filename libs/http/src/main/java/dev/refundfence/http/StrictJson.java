@@ -61,8 +61,8 @@ public final class StrictJson {
         T value;
         try {
             value = JSON.readValue(text, type);
-        } catch (JacksonException fault) {
-            throw invalid(describe(fault));
+        } catch (JacksonException error) {
+            throw invalid(describe(error));
         }
         if (value == null) {
             throw invalid("the body must be a JSON object, not null");
@@ -101,8 +101,8 @@ public final class StrictJson {
         }
     }
 
-    private static String describe(JacksonException fault) {
-        return switch (fault) {
+    private static String describe(JacksonException error) {
+        return switch (error) {
             case UnrecognizedPropertyException unknown ->
                 "the field " + path(unknown) + " is not known; known are "
                         + unknown.getKnownPropertyIds().stream()
@@ -111,7 +111,7 @@ public final class StrictJson {
                                 .collect(Collectors.joining(", "));
             case MismatchedInputException wrong
             when !wrong.getPath().isEmpty() ->
-                "the field " + path(wrong) + " is missing or must be " + shape(wrong.getTargetType());
+                "the field " + path(wrong) + " is missing or must be " + expectedForm(wrong.getTargetType());
             case MismatchedInputException wrong
             when wrong.getOriginalMessage().startsWith("Trailing") ->
                 "the body must be one JSON object and nothing after it";
@@ -119,26 +119,26 @@ public final class StrictJson {
             case InputCoercionException tooLong -> "a number is out of range: an integer has 64 bits at most";
             case StreamReadException broken
             when broken.getOriginalMessage().startsWith("Duplicate") -> firstLine(broken) + "; give each field once";
-            default -> "the body is not well-formed JSON: " + firstLine(fault);
+            default -> "the body is not well-formed JSON: " + firstLine(error);
         };
     }
 
-    private static String path(DatabindException fault) {
-        return fault.getPath().stream()
+    private static String path(DatabindException error) {
+        return error.getPath().stream()
                 .map(step -> step.getPropertyName() == null ? "[" + step.getIndex() + "]" : step.getPropertyName())
                 .collect(Collectors.joining("."));
     }
 
-    private static String shape(Class<?> type) {
+    private static String expectedForm(Class<?> type) {
         if (type == long.class || type == int.class) {
             return "an integer without quotes, fraction or exponent, and in range";
         }
         return type == String.class ? "a text in quotes" : "of another kind, see the documentation";
     }
 
-    private static String firstLine(JacksonException fault) {
+    private static String firstLine(JacksonException error) {
         // Drops the parser's position, which does not help the client.
-        return fault.getOriginalMessage()
+        return error.getOriginalMessage()
                 .lines()
                 .findFirst()
                 .map(line -> line.replaceFirst(" \\(start marker.*", ""))

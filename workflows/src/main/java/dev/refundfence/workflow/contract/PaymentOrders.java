@@ -41,14 +41,14 @@ public final class PaymentOrders {
 
     /** Checks the fields in the documented order and returns the first error. Never throws. */
     public static ParseResult parse(PaymentOrder order) {
-        Refused fault = bodyFault(order);
-        if (fault == null) {
-            fault = moneyFault(order);
+        Refused error = checkIds(order);
+        if (error == null) {
+            error = checkCaptured(order);
         }
-        if (fault == null && order.earlierRefunds() != null) {
-            fault = historyFault(order.earlierRefunds());
+        if (error == null && order.earlierRefunds() != null) {
+            error = checkEarlierRefunds(order.earlierRefunds());
         }
-        return fault != null ? fault : new Parsed(request(order));
+        return error != null ? error : new Parsed(request(order));
     }
 
     /** The order that a request came from, not signed. */
@@ -77,32 +77,32 @@ public final class PaymentOrders {
                 Objects.requireNonNullElse(order.earlierRefunds(), List.of()));
     }
 
-    private static @Nullable Refused bodyFault(PaymentOrder order) {
+    private static @Nullable Refused checkIds(PaymentOrder order) {
         if (isMissing(order.scope()) || !Scope.isValid(order.scope())) {
-            return body("scope must be 1 to 64 characters of a-z 0-9 -");
+            return bodyInvalid("scope must be 1 to 64 characters of a-z 0-9 -");
         }
         if (isMissing(order.paymentId()) || !OperationKey.isValid(order.paymentId())) {
-            return body("payment_id must be " + OperationKey.RULE);
+            return bodyInvalid("payment_id must be " + OperationKey.RULE);
         }
         if (isMissing(order.provider()) || !PROVIDER.matcher(order.provider()).matches()) {
-            return body("provider must be the name of a configured provider, 1 to 32 characters of a-z 0-9 -");
+            return bodyInvalid("provider must be the name of a configured provider, 1 to 32 characters of a-z 0-9 -");
         }
         String account = order.providerAccount();
         if (account != null && !ACCOUNT.matcher(account).matches()) {
-            return body("provider_account must be 1 to 128 visible ASCII characters, or be left out");
+            return bodyInvalid("provider_account must be 1 to 128 visible ASCII characters, or be left out");
         }
         if (isMissing(order.providerPaymentId())
                 || !PROVIDERS_ID.matcher(order.providerPaymentId()).matches()) {
-            return body("provider_payment_id must be 1 to 255 visible ASCII characters");
+            return bodyInvalid("provider_payment_id must be 1 to 255 visible ASCII characters");
         }
         return null;
     }
 
-    private static @Nullable Refused moneyFault(PaymentOrder order) {
+    private static @Nullable Refused checkCaptured(PaymentOrder order) {
         if (order.capturedMinor() == null || order.currency() == null) {
             return order.capturedMinor() == null && order.currency() == null
                     ? null
-                    : body("captured_minor and currency must be given together, or both be left to the provider");
+                    : bodyInvalid("captured_minor and currency must be given together, or both be left to the provider");
         }
         if (!Money.isCurrency(order.currency())) {
             return new Refused(
@@ -116,24 +116,24 @@ public final class PaymentOrders {
         return null;
     }
 
-    private static @Nullable Refused historyFault(List<EarlierRefund> refunds) {
+    private static @Nullable Refused checkEarlierRefunds(List<EarlierRefund> refunds) {
         if (refunds.size() > MOST_EARLIER_REFUNDS) {
-            return body(
+            return bodyInvalid(
                     "earlier_refunds must have at most " + MOST_EARLIER_REFUNDS + " entries; it has " + refunds.size());
         }
         Set<String> keys = new HashSet<>();
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < refunds.size(); i++) {
-            String fault = isMissing(refunds.get(i)) ? " must be an object" : fault(refunds.get(i), keys, ids);
-            if (fault != null) {
-                return body("earlier_refunds[" + i + "]" + fault);
+            String error = isMissing(refunds.get(i)) ? " must be an object" : checkEarlierRefund(refunds.get(i), keys, ids);
+            if (error != null) {
+                return bodyInvalid("earlier_refunds[" + i + "]" + error);
             }
         }
         return null;
     }
 
     /** Adds the refund's key and id to those of the entries before it. */
-    private static @Nullable String fault(EarlierRefund refund, Set<String> keys, Set<String> ids) {
+    private static @Nullable String checkEarlierRefund(EarlierRefund refund, Set<String> keys, Set<String> ids) {
         String key = refund.operationKey();
         String id = refund.providerRefundId();
         if (refund.amountMinor() <= 0 || refund.amountMinor() > Money.MAX_MINOR) {
@@ -157,7 +157,7 @@ public final class PaymentOrders {
                 : null;
     }
 
-    private static Refused body(String message) {
+    private static Refused bodyInvalid(String message) {
         return new Refused(RefusalCode.BODY_INVALID, message);
     }
 

@@ -34,12 +34,12 @@ public final class RefundOrders {
      * amount later, because a key conflict or an unknown payment takes precedence.
      */
     public static ParseResult parse(RefundOrder order) {
-        Refused fault = keyFault(order);
-        if (fault == null) {
-            fault = bodyFault(order);
+        Refused error = checkKey(order);
+        if (error == null) {
+            error = checkBody(order);
         }
-        if (fault != null) {
-            return fault;
+        if (error != null) {
+            return error;
         }
         PaymentOrder payment = order.payment();
         if (payment == null) {
@@ -74,7 +74,7 @@ public final class RefundOrders {
     /** The key of an order made by {@link RefundOrder#stored}; null for any other order, and for a malformed key. */
     public static @Nullable RefundKey storedKey(RefundOrder order) {
         boolean onlyNames = order.signed(null).equals(RefundOrder.stored(order.scope(), order.operationKey()));
-        return onlyNames && keyFault(order) == null ? key(order) : null;
+        return onlyNames && checkKey(order) == null ? key(order) : null;
     }
 
     /** Describes any order, even a malformed one: {@code 12.50 EUR of pay-1001}, or the key if it only names a refund. */
@@ -104,7 +104,7 @@ public final class RefundOrders {
         return new RefundKey(new Scope(order.scope()), new OperationKey(order.operationKey()));
     }
 
-    private static @Nullable Refused keyFault(RefundOrder order) {
+    private static @Nullable Refused checkKey(RefundOrder order) {
         if (isMissing(order.scope()) || !Scope.isValid(order.scope())) {
             return keyInvalid("scope must be 1 to 64 characters of a-z 0-9 -");
         }
@@ -114,7 +114,7 @@ public final class RefundOrders {
         return null;
     }
 
-    private static @Nullable Refused bodyFault(RefundOrder order) {
+    private static @Nullable Refused checkBody(RefundOrder order) {
         if (isMissing(order.paymentId()) || !OperationKey.isValid(order.paymentId())) {
             return bodyInvalid("payment_id must be " + OperationKey.RULE);
         }
@@ -125,7 +125,7 @@ public final class RefundOrders {
         if (reason != null && reason.length() > MAX_REASON) {
             return bodyInvalid("reason must have at most " + MAX_REASON + " characters; it has " + reason.length());
         }
-        return hasEmptyLabel(order.metadata()) ? bodyInvalid("metadata must not hold null") : null;
+        return containsNull(order.metadata()) ? bodyInvalid("metadata must not hold null") : null;
     }
 
     private static Refused keyInvalid(String message) {
@@ -141,7 +141,7 @@ public final class RefundOrders {
         return field == null;
     }
 
-    private static boolean hasEmptyLabel(@Nullable Map<String, String> metadata) {
+    private static boolean containsNull(@Nullable Map<String, String> metadata) {
         return metadata != null
                 && metadata.entrySet().stream().anyMatch(e -> isMissing(e.getKey()) || isMissing(e.getValue()));
     }

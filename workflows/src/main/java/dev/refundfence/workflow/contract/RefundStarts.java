@@ -62,10 +62,10 @@ public final class RefundStarts {
     /** Signals the open run, or starts one, because the row may have changed or be due. */
     public static void wake(WorkflowClient client, RefundRequest request) {
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request, RefundView.STORED));
-        BatchRequest both = client.newSignalWithStartRequest();
-        both.add(refund::run, RefundRuns.stored(request.key()));
-        both.add(refund::wake);
-        var unused = client.signalWithStart(both);
+        BatchRequest signalWithStart = client.newSignalWithStartRequest();
+        signalWithStart.add(refund::run, RefundRuns.stored(request.key()));
+        signalWithStart.add(refund::wake);
+        var unused = client.signalWithStart(signalWithStart);
     }
 
     /** Starts the run of a refund that probably has none, or else wakes the open run. A free worker of {@code client} gets the first workflow task directly. */

@@ -47,7 +47,7 @@ final class SignedOrders {
             case RegisterResult.REGISTERED -> new Registration.Registered();
             case RegisterResult.SAME -> new Registration.Same();
             case RegisterResult.REFUSED ->
-                Registration.ofRefusal(signed(result.code()), String.valueOf(result.message()));
+                Registration.ofRefusal(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
         };
     }
@@ -64,7 +64,7 @@ final class SignedOrders {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
             case AcceptResult.CONFLICT, AcceptResult.REFUSED ->
-                Acceptance.ofRefusal(signed(result.code()), String.valueOf(result.message()));
+                Acceptance.ofRefusal(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
         };
     }
@@ -122,7 +122,7 @@ final class SignedOrders {
     }
 
     /** Returns a refusal's code, unless it is about the signature. */
-    private String signed(@Nullable String code) {
+    private String codeUnlessBadSignature(@Nullable String code) {
         String word = String.valueOf(code);
         if (word.startsWith("signature_")) {
             throw new CredentialsRefusedException(scope.value(), word);

@@ -40,7 +40,7 @@ public final class TemporalRefundClient implements RefundClient {
 
     private final RefundRuns runs;
     private final SignedOrders orders;
-    private final Map<String, CompletableFuture<AcceptResult>> requesting = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<AcceptResult>> requestsInFlight = new ConcurrentHashMap<>();
 
     /** With a time-out of one minute. */
     public TemporalRefundClient(WorkflowClient client, String scope, String secret) {
@@ -91,9 +91,9 @@ public final class TemporalRefundClient implements RefundClient {
     // Temporal admits ten updates at a time for one run, so identical requests that overlap share one.
     private AcceptResult acceptOnce(RefundOrder order, RefundRequest request) {
         // The signature covers every field, so only identical requests have the same one.
-        String same = Objects.requireNonNull(order.signature());
+        String signature = Objects.requireNonNull(order.signature());
         var own = new CompletableFuture<AcceptResult>();
-        CompletableFuture<AcceptResult> first = requesting.putIfAbsent(same, own);
+        CompletableFuture<AcceptResult> first = requestsInFlight.putIfAbsent(signature, own);
         if (first != null) {
             try {
                 return first.join().asRepeat();
@@ -103,11 +103,11 @@ public final class TemporalRefundClient implements RefundClient {
         }
         try {
             AcceptResult result = runs.accept(order, RefundStarts.options(request));
-            requesting.remove(same);
+            requestsInFlight.remove(signature);
             own.complete(result);
             return result;
         } catch (RuntimeException | Error e) {
-            requesting.remove(same);
+            requestsInFlight.remove(signature);
             own.completeExceptionally(e);
             throw e;
         }

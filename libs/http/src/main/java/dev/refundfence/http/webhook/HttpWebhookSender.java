@@ -12,11 +12,11 @@ import java.time.Duration;
 /** Posts events. Redirects are not followed, so an event cannot reach another receiver. Thread-safe. */
 public final class HttpWebhookSender implements WebhookSender {
 
-    private static final Duration CONNECT = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT)
+            .connectTimeout(CONNECT_TIMEOUT)
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
     private final Clock clock;

@@ -36,7 +36,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
             }
             return !page.isEmpty();
         } catch (RuntimeException failure) {
-            report("Webhook events of " + receiver + " cannot be read now", failure);
+            logFailure("Webhook events of " + receiver + " cannot be read now", failure);
             return false;
         }
     }
@@ -45,16 +45,16 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
         try {
             switch (sender.send(webhook, event)) {
                 case Arrived arrived -> events.delivered(event);
-                case Failed failed -> failed(event, failed.error());
+                case Failed failed -> retryOrGiveUp(event, failed.error());
             }
         } catch (RuntimeException failure) {
             // Delivered or not, the event is due again after the hold.
-            report("Webhook event " + event.id() + " of " + receiver + " will be sent again", failure);
+            logFailure("Webhook event " + event.id() + " of " + receiver + " will be sent again", failure);
         }
     }
 
     /** Logs an outage without a stack trace, because it repeats every second. */
-    private void report(String what, RuntimeException failure) {
+    private void logFailure(String what, RuntimeException failure) {
         if (events.isOutage(failure)) {
             LOG.warn("{}: {}", what, failure.getMessage());
         } else {
@@ -62,7 +62,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
         }
     }
 
-    private void failed(DueEvent event, String error) {
+    private void retryOrGiveUp(DueEvent event, String error) {
         Optional<Duration> delay = Backoff.after(event.tries(), event.age());
         if (delay.isPresent()) {
             events.later(event, error, delay.get());

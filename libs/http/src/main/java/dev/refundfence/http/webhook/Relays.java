@@ -17,7 +17,7 @@ public final class Relays implements SmartLifecycle {
     private static final long PAUSE_MILLIS = 1_000;
 
     // Long enough for an operator to look for an event that a receiver missed.
-    private static final Duration KEEP = Duration.ofDays(30);
+    private static final Duration RETENTION = Duration.ofDays(30);
 
     private final List<Relay> relays;
     private final Consumer<Duration> deleteOlderThan;
@@ -73,6 +73,6 @@ public final class Relays implements SmartLifecycle {
 
     @Scheduled(initialDelay = 1, fixedDelay = 60, timeUnit = TimeUnit.MINUTES)
     void prune() {
-        deleteOlderThan.accept(KEEP);
+        deleteOlderThan.accept(RETENTION);
     }
 }
