@@ -12,7 +12,7 @@ import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Answers a batch's check from the configured providers. Thread-safe. */
+/** Tells the check of an uploaded batch what it needs from the providers: payments, balances, rates. Thread-safe. */
 public record BatchProviders(Registrations registrations, Providers providers, ProviderControls controls)
         implements ProviderAccess {
     @Override

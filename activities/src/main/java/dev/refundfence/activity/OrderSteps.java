@@ -11,17 +11,22 @@ import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The steps that act for a caller, accept and cancel. They change nothing unless {@link OrderVerifier} passes. Thread-safe. */
+/** Accepts or cancels a refund for a caller that comes through Temporal, if its signature is valid. Thread-safe. */
 public record OrderSteps(OrderVerifier verifier, RefundRequests requests, Cancellations cancels) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderSteps.class);
 
-    /** A repeat of what is stored changes nothing, and a user of the namespace can read it anyway, so it needs no signature. */
+    /**
+     * Accepts a request in the refund's own workflow. Repeating a stored request needs no signature: it changes
+     * nothing, and any user of the Temporal namespace can read the result anyway.
+     */
     AcceptAnswer accept(RefundOrder order) {
         return accept(order, requests.inItsWorkflow(), requests.intake()::refuseUnlessStored);
     }
 
-    /** For callers outside the namespace, who learn nothing without a signature. */
+    /**
+     * Accepts a request from another namespace (Nexus). Without a valid signature, it reveals nothing that is stored.
+     */
     AcceptAnswer acceptIfSigned(RefundOrder order) {
         return accept(order, requests, (request, refusal) -> refusal);
     }
@@ -34,7 +39,7 @@ public record OrderSteps(OrderVerifier verifier, RefundRequests requests, Cancel
                 order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
         return switch (RefundOrders.parse(plain)) {
             case RefundOrders.Parsed(RefundRequest request) -> {
-                // An encryptedText that could not be decrypted is still in the order, so the signature does not match.
+                // If encryptedText could not be decrypted, it is still in the request, so the signature will not match.
                 AcceptAnswer.Refused refusal =
                         verifier.refusal(request.key().scope(), plain.signature(), signer -> signer.refund(plain));
                 yield refusal == null ? signed.accept(request, null) : unsigned.apply(request, refusal);

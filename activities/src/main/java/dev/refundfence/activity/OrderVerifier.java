@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Verifies the signature of an order from Temporal, where any user of the namespace can claim any scope. Thread-safe. */
+/**
+ * Verifies the signatures of requests that come through Temporal, where any user of the namespace could name any
+ * caller. Thread-safe.
+ */
 public final class OrderVerifier {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderVerifier.class);
@@ -25,10 +28,10 @@ public final class OrderVerifier {
     private final boolean allowUnsigned;
 
     /**
-     * Takes a copy.
+     * Creates a verifier for these callers.
      *
-     * @param signers by scope, one for each of its secrets
-     * @param allowUnsigned whether an order without a signature is taken; a wrong signature never is
+     * @param signers by the caller's name, one signer for each of the caller's secrets
+     * @param allowUnsigned whether a request without a signature is accepted; one with a wrong signature never is
      */
     public OrderVerifier(Map<String, List<OrderSigner>> signers, boolean allowUnsigned) {
         this.signers = Map.copyOf(signers);
@@ -39,7 +42,7 @@ public final class OrderVerifier {
         }
     }
 
-    /** Why the order is refused; null if it is not. {@code expected}: its signature under one secret. */
+    /** Null if the signature is accepted; else the refusal. {@code expected} signs the request with one secret. */
     @Nullable
     Refused refusal(Scope scope, @Nullable String signature, Function<OrderSigner, String> expected) {
         String fix = "; give RefundClient one of refunds.clients." + scope + ".secrets";
@@ -51,7 +54,7 @@ public final class OrderVerifier {
                 : new Refused(RefusalCode.SIGNATURE_INVALID, "signature: it does not match this order" + fix);
     }
 
-    /** The signer of the scope's secret that gives this signature; null if none does. */
+    /** The signer for that secret of the caller which gives this signature; null if no secret does. */
     @Nullable
     OrderSigner signerOf(Scope scope, String signature, Function<OrderSigner, String> expected) {
         byte[] given = signature.getBytes(StandardCharsets.UTF_8);
@@ -61,7 +64,7 @@ public final class OrderVerifier {
                 .orElse(null);
     }
 
-    /** The order with its reason and metadata; empty if none of its scope's secrets decrypts them. */
+    /** The request with reason and metadata in plain text; empty if none of the caller's secrets decrypts them. */
     Optional<RefundOrder> decrypt(RefundOrder order) {
         return signers.getOrDefault(Objects.toString(order.scope(), ""), List.of()).stream()
                 .flatMap(signer -> signer.decrypt(order).stream())

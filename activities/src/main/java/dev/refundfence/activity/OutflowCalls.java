@@ -26,10 +26,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Looks outflows up by any way that the contract has, and makes the due reads of payments. No lock or database connection is held during a call. Thread-safe. */
+/**
+ * Makes the provider calls that belong to no refund's workflow: look-ups of outflows (such as a dashboard refund that a
+ * webhook has reported), and scheduled reads of payments. No lock or database connection is held during a call.
+ * Thread-safe.
+ */
 public final class OutflowCalls {
 
-    /** A provider that has refused one look-up would refuse the next ones too. They rest for this long, or for its Retry-After. */
+    /** How long a provider's look-ups pause after it has refused one, unless its Retry-After is longer. */
     public static final Duration REST_AFTER_REFUSAL = Duration.ofSeconds(5);
 
     private final OutflowLookUps lookUps;
@@ -58,8 +62,8 @@ public final class OutflowCalls {
     }
 
     /**
-     * Looks the outflow up, unless that is no longer due. Returns how long the provider's other look-ups should rest: zero unless it has
-     * refused our credentials or asked us to wait. Throws only if the database fails.
+     * Looks the outflow up, unless that is no longer due. Returns how long the provider's other look-ups should pause:
+     * zero unless it has refused our credentials or asked us to wait. Throws only if the database fails.
      */
     public Duration lookUp(String provider, long outflowId) {
         ProviderGateway gateway = providers.get(provider);
@@ -104,7 +108,10 @@ public final class OutflowCalls {
         return Duration.ZERO;
     }
 
-    /** Whether a read of its payment can show the outflow. A list of refunds explains a total, but shows no dispute. */
+    /**
+     * Whether reading the payment at its provider can confirm or refute the outflow. A provider that only lists a
+     * payment's refunds can explain a refunded total, but shows no dispute.
+     */
     private static boolean showsOutflow(ProviderContract contract, Outflow outflow) {
         return switch (outflow.kind()) {
             case REFUND -> contract.goesByDifference();
@@ -139,7 +146,7 @@ public final class OutflowCalls {
                 || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REFUSED)) {
             return Duration.ZERO;
         }
-        // A lock-out is stored, and the dispatcher obeys it by itself.
+        // If the provider has locked our account out, the dispatcher already waits for the stored end of that lock-out.
         boolean isLockedOut = notSent.reason() == StopReason.LOCKED_OUT || notSent.lockOut() != null;
         return isLockedOut ? REST_AFTER_REFUSAL : Backoff.atLeastAsAsked(REST_AFTER_REFUSAL, notSent);
     }

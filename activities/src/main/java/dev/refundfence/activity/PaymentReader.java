@@ -18,14 +18,15 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads a payment at its provider, before a send or a transfer, after a hint, and for a registration. Thread-safe. */
+/** Reads a payment at its provider, and stores the refunds and disputes that the provider shows. Thread-safe. */
 public record PaymentReader(Providers providers, ProviderControls controls, EvidenceInbox inbox) {
 
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
 
     /**
-     * As {@link #read}, before a send or a transfer, which may never be tried again. So what the read leaves open is followed up: the
-     * total of one that breaks off or lists too little is stored as a hint, and the refunds that an insufficient list lacks are polled by their ids.
+     * Reads the payment before a send or a bank transfer. That read may be the last one, so whatever it leaves
+     * unexplained is stored for a later check: a refunded total that the listed refunds do not add up to, and the known
+     * refunds that the list lacks.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
         return storeAndFollowUp(ask(query, List.of()));
@@ -58,10 +59,10 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
         return store(ask(query, List.of()));
     }
 
-    /** The provider's answer, which is not stored yet. {@code beganNanos}: a reading of {@link System#nanoTime}. */
+    /** The provider's answer before it is stored. {@code beganNanos}: {@link System#nanoTime} when the read began. */
     record Asked(PaymentQuery query, PaymentResult result, long beganNanos) {}
 
-    /** {@code furtherRefundIds}: the provider's ids of refunds of the payment that our records may lack. */
+    /** Fetches without storing. {@code furtherRefundIds}: provider ids of refunds that our records may lack. */
     Asked ask(PaymentQuery query, List<String> furtherRefundIds) {
         long began = System.nanoTime();
         return new Asked(query, call(query, furtherRefundIds), began);
@@ -94,7 +95,9 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
         }
     }
 
-    /** Returns the answer as the payment's books now explain it. */
+    /**
+     * Stores what the provider has shown. The result marks a refunded total as explained if our records now match it.
+     */
     PaymentResult store(Asked asked) {
         PaymentQuery query = asked.query();
         PaymentResult result = asked.result();
@@ -106,7 +109,7 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
                             shown.captured(), shown.unsupported(), false, PaymentRead.Refunds.EXPLAINED, null, total, PaymentRead.Split.NONE))
                     : result;
         }
-        // The list of a read that broke off may have an entry that is no refund.
+        // Only a complete read confirms its refunds. One that broke off may list an entry that is no refund.
         if (result.read() instanceof PaymentRead.Shown) {
             inbox.confirmListed(query, contract, result.refunds());
         }

@@ -36,8 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the one call of a claim: begin-call under the fence, call the provider, store the result. No lock or database connection
- * is held during the call. A result that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
+ * Makes the one provider call that a claim allows: records the call if the claim is still the newest (begin-call),
+ * sends or looks up the refund, and stores the result. No lock or database connection is held during the call. A result
+ * that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
  */
 public final class ProviderCall {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderCall.class);
@@ -127,11 +128,12 @@ public final class ProviderCall {
         return null;
     }
 
-    /** {@code sending} is null for a look-up. */
+    /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: the clock before begin-call. */
     private ProviderResult callProvider(Fence fence, CallOrder order, @Nullable Sending sending, long started) {
         ProviderGateway gateway = providers.get(order.provider());
         PausePoint.CALL_BEGUN.reach();
-        // After a stall, this request could arrive after a takeover. The check narrows that window but cannot close it.
+        // If this worker has stalled since begin-call, another may have taken the refund over, so do not call. A stall
+        // just after this check cannot be detected.
         if (nanoClock.getAsLong() - started > ProviderContract.SLACK.toNanos()) {
             return new ProviderResult(
                     new NotSent(StopReason.STALLED, "the worker stalled after begin-call", null), null);
@@ -142,7 +144,7 @@ public final class ProviderCall {
         return result;
     }
 
-    // Uses the most trusted usable way. If there is none, the write decides from the stored evidence alone.
+    // Uses the provider's most reliable kind of look-up. If none applies, the next step decides on stored evidence.
     private ProviderResult lookUp(ProviderGateway gateway, Fence fence, CallOrder order) {
         return gateway.contract()
                 .lookup()
@@ -163,7 +165,8 @@ public final class ProviderCall {
                 calls.judge(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
                         .orElse(superseded);
-            // Only a reason to wait applies to a look-up as well. The reader has recorded any lock-out.
+            // The read got no answer. A reason that would put a send into review only makes a look-up's outcome
+            // unknown. A lock-out need not be passed on, because PaymentReader has stored it.
             case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
                 new ProviderResult(
                         SendRules.consequence(notSent.reason()).effect() == SendRules.Effect.REVIEW
@@ -178,7 +181,7 @@ public final class ProviderCall {
     private void store(CallOrder order, Fence fence, NextAction kind, ProviderResult received) {
         var result = new CallResult(order.key(), fence, kind, received.outcome(), received.reply());
         String provider = order.provider();
-        // Before the result, because a not-found allows a resend, which must not go out on top of what was listed.
+        // Store the listed refunds first. A stored not-found allows a resend, which must already see those refunds.
         inbox.storeListed(
                 provider,
                 providers.get(provider).account(),
@@ -194,7 +197,8 @@ public final class ProviderCall {
         }
     }
 
-    // Without the pause, the whole backlog would be retried until its time limit and end in review.
+    // Pauses the provider if it refuses our credentials. Otherwise every waiting refund would be retried until its time
+    // limit, and end in manual review.
     private void pauseIfRefused(String provider, ProviderOutcome outcome) {
         if (outcome instanceof NotSent notSent
                 && notSent.reason() == StopReason.CREDENTIALS_REFUSED

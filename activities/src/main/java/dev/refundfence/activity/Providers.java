@@ -15,7 +15,6 @@ public final class Providers {
 
     private final Map<String, ProviderGateway> byName;
 
-    /** Takes a copy. */
     public Providers(Map<String, ProviderGateway> byName) {
         this.byName = Map.copyOf(byName);
     }
@@ -39,7 +38,7 @@ public final class Providers {
         return gateway.contract().wire().callsPerSecond();
     }
 
-    /** The lease of a claim for that configured provider: long enough for its longest call, and at least {@code shortest}. */
+    /** How long a claim at that provider keeps other workers away: its longest call, and at least {@code shortest}. */
     public Duration lease(String name, Duration shortest) {
         return Collections.max(
                 List.of(shortest, get(name).contract().longestCall().plus(CallLimits.BEGIN_WITHIN)));

@@ -96,7 +96,7 @@ public record RefundActivitiesImpl(
             if (outcome == null) {
                 return new CallReport(Verdict.SUPERSEDED, "nothing: the claim was superseded");
             }
-            // A successful send, the common case, needs no database read.
+            // A successful send, the common case, always leads to "complete", so the database need not be asked.
             boolean paid = kind == NextAction.SEND && outcome instanceof ProviderOutcome.Succeeded;
             return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.line(outcome.text()));
         }

@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record RefundRequests(RefundIntake intake, Payments payments, Registrations registrations) {
 
-    /** A copy for a refund's own workflow, which needs no start. */
+    /** A copy that starts no workflow for an accepted refund, for use inside the refund's own workflow. */
     RefundRequests inItsWorkflow() {
         return new RefundRequests(intake.inItsWorkflow(), payments, registrations);
     }
 
     /**
-     * As {@link RefundIntake#accept(RefundRequest, String)}. A carried payment stays registered even if its refund is refused. The refund
-     * gets the id that the payment has here: see {@link Registrations#findOrRegister}.
+     * Like {@link RefundIntake#accept(RefundRequest, String)}, but first registers the payment if the request carries
+     * one. That payment stays registered even if the refund is refused. If it is already stored under another id, the
+     * refund gets that id: see {@link Registrations#findOrRegister}.
      */
     public AcceptAnswer accept(RefundRequest request, @Nullable String operator) {
         if (request.payment() == null) {

@@ -25,40 +25,36 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Nexus service. Like the HTTP API, it waits only for the database. Its callers are outside our namespace, so every request needs a
- * signature, even with {@code refunds.allow-unsigned-orders}. Temporal repeats an operation that throws. Thread-safe.
+ * Implements {@link RefundService}. Like the HTTP API, it answers without waiting for the refund to be sent. Its
+ * callers are outside our Temporal namespace, so every request needs a signature, even with
+ * {@code refunds.allow-unsigned-orders}. Temporal repeats an operation that throws. Thread-safe.
  */
 @ServiceImpl(service = RefundService.class)
 public record RefundServiceImpl(OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses) {
 
-    /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<PaymentOrder, RegisterResult> register() {
         return sync(PaymentOrder::signature, payments::store);
     }
 
-    /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<RefundOrder, AcceptResult> request() {
         return sync(RefundOrder::signature, order -> ClientResults.toClient(orders.acceptIfSigned(order)));
     }
 
-    /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<StatusOrder, String> status() {
         return sync(StatusOrder::signature, statuses::readSummary);
     }
 
-    /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<RefundOrder, CancelResult> cancel() {
         return sync(RefundOrder::signature, order -> ClientResults.toClient(orders.cancel(order)));
     }
 
-    /** See {@link RefundService}. */
     @OperationImpl
     public OperationHandler<StatusOrder, String> await() {
-        // The request id is the same in each retry, so a retry starts no second run.
+        // Nexus keeps the request id when it retries, so a retry starts no second workflow.
         OperationHandler<StatusOrder, String> workflow =
                 WorkflowRunOperation.fromWorkflowMethod((context, details, order) -> Nexus.getOperationContext()
                         .getWorkflowClient()

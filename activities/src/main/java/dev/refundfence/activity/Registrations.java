@@ -48,10 +48,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Registrations {
 
-    // For each provider, so that one that hangs does not block a caller's requests about other providers.
+    // The limit is per provider, so that a provider that hangs does not block registrations at the others.
     private static final int MAX_CONCURRENT_CALLS = 4;
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
-    // The HTTP requests of one read of a payment at Stripe, which takes the most.
+    // How many HTTP requests one read of a payment takes at Stripe, which needs the most.
     private static final int REQUESTS_FOR_A_READ = 4;
 
     private final Payments payments;
@@ -79,9 +79,10 @@ public final class Registrations {
     }
 
     /**
-     * As {@link #register}, for whoever wants the provider's payment under whichever id it has here. For example, support finds ch_1, which
-     * is stored as pi_1 because support knows no order number. The shop's refund of order-7 at pi_1 is then a refund of that payment, and
-     * so is the reverse. Only two ids that the caller has chosen itself are a conflict.
+     * Like {@link #register}, but also finds the provider's payment if it is stored under another of the caller's ids.
+     * For example, support finds ch_1, which is stored as pi_1 because support knows no order number. When the shop
+     * later asks for a refund of order-7 at pi_1, it gets that payment. The reverse works too. Only two different ids
+     * that the caller has chosen itself are a conflict.
      */
     public RegisterAnswer findOrRegister(PaymentRequest request) {
         return RegisterAnswer.of(() -> register(request, true));
@@ -89,7 +90,7 @@ public final class Registrations {
 
     private RegisterAnswer register(PaymentRequest request, boolean underAnyId) {
         StoredPayment stored = findStored(payments, request, request.at().providerPaymentId(), underAnyId);
-        // Without an amount, a registration asks what the provider has captured by now.
+        // A registration without an amount is never a mere repeat: it asks what the provider has captured by now.
         if (stored != null && (underAnyId || request.captured() != null) && addsNothing(request, stored.payment())) {
             return new RegisterAnswer.Same(stored);
         }
@@ -97,7 +98,7 @@ public final class Registrations {
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
-        // First, so that no refusal tells a caller about another caller's payment.
+        // Check for a conflict first, so that no other refusal reveals details of another caller's payment.
         PaymentIntake.requireNoConflict(payments, payment);
         requireCovered(request, payment);
         return request.earlierRefunds().isEmpty()
@@ -105,7 +106,7 @@ public final class Registrations {
                 : registerWithHistory(payment, request.earlierRefunds());
     }
 
-    /** The payment with the ids under which it is stored, or will be. {@code findStored}: what the request's own ids have found. */
+    /** The payment with the ids under which it is or will be stored. {@code stored}: its row, if already found. */
     private Payment resolveIds(
             KnownPayments known, PaymentRequest request, @Nullable StoredPayment stored, boolean underAnyId) {
         Payment named = identify(request);
@@ -118,7 +119,7 @@ public final class Registrations {
                 request.scope(), stored == null ? newId : stored.payment().paymentId(), named.at(), named.captured());
     }
 
-    /** What {@link #findOrRegister} would make of a request without earlier refunds, if {@code known} were registered. Stores nothing. */
+    /** A dry run of {@link #findOrRegister} against the {@code known} payments. Earlier refunds are not supported. */
     RegisterAnswer preview(PaymentRequest request, KnownPayments known) {
         return RegisterAnswer.of(() -> {
             StoredPayment stored = findStored(known, request, request.at().providerPaymentId(), true);
@@ -132,7 +133,9 @@ public final class Registrations {
         });
     }
 
-    /** An unregistered payment with all that its provider does not show as refundable as outside money. Stores nothing. */
+    /**
+     * The balance that an unregistered payment would have, given what its provider shows as refunded. Stores nothing.
+     */
     RegisterAnswer previewBalance(Payment payment) {
         return RegisterAnswer.of(() -> {
             boolean canBeRead =
@@ -231,7 +234,7 @@ public final class Registrations {
         if (answer instanceof RegisterAnswer.Refused) {
             return answer;
         }
-        // What the provider shows beyond the declaration counts too.
+        // Also store the refunds and disputes that the provider shows and the caller has not declared.
         reader.store(asked);
         return withCurrentBalance(answer, payment);
     }
@@ -255,8 +258,8 @@ public final class Registrations {
     public RegisterAnswer lookUp(PaymentRequest request, String operator) {
         return RegisterAnswer.of(() -> {
             PaymentRequest.At at = request.at();
-            // At a provider without keys, a higher amount is no further capture but the caller's mistake, such as
-            // dollars for cents. That must go on stopping refunds.
+            // Keep the registered amount where a payment cannot be captured further. A higher amount at the provider is
+            // then the caller's mistake, such as dollars for cents, and must go on stopping refunds.
             Payment shown = registeredAt(
                             new Payment.At(at.provider(), gateway(at).account(), at.providerPaymentId()))
                     .filter(registered -> !mayHaveGrown(registered))
@@ -289,7 +292,9 @@ public final class Registrations {
                 .filter(payment -> VisibleCallers.include(payment.scope().value()));
     }
 
-    /** A lower amount or another currency is left for the caller to correct. */
+    /**
+     * Raises the payment to the captured amount. A lower amount or another currency is left for the caller to correct.
+     */
     private static Payment withHigherCapture(Payment known, Money captured) {
         return covers(captured, known.captured())
                 ? new Payment(known.scope(), known.paymentId(), known.at(), captured)
@@ -374,7 +379,7 @@ public final class Registrations {
                     RefusalCode.PROVIDER_UNKNOWN, "provider: " + at.provider() + " is not configured");
         }
         if (at.account() != null && !at.account().equals(gateway.account())) {
-            // Its refunds would wait for ever, because no worker could send them.
+            // Refunds of a payment of another account would wait for ever, because no worker could send them.
             throw new RefusedException(
                     RefusalCode.PROVIDER_UNKNOWN,
                     "provider_account: the only account at " + at.provider() + " that is configured here is "
@@ -430,7 +435,7 @@ public final class Registrations {
         }
     }
 
-    /** Makes a call to the provider within its {@link ReadQuota}. */
+    /** Calls the provider within the share of its rate limit that such reads have, waiting a few seconds at most. */
     private <T> T withinReadQuota(String name, int requests, Supplier<T> call) {
         Semaphore slots = calls.computeIfAbsent(name, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
         double callsPerSecond = Objects.requireNonNull(providers.callsPerSecond(controls.of(name)));

@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** Answers a caller that asks through Temporal where its refund stands. Thread-safe. */
 public record StatusActivityImpl(OrderVerifier verifier, Documents documents) implements StatusActivity {
 
-    /** Reads refunds. */
+    /** Renders refunds as JSON. */
     public interface Documents {
-        /** The refund as the HTTP API shows it; empty if there is none. {@code withText}: whether with reason and metadata. */
+        /**
+         * The refund as the HTTP API shows it, or "" if there is none. {@code withText} includes reason and metadata.
+         */
         String of(RefundKey key, boolean withText);
     }
 
@@ -50,7 +52,7 @@ public record StatusActivityImpl(OrderVerifier verifier, Documents documents) im
         return verify(order) != null;
     }
 
-    /** Null if the question is malformed, or its signature is wrong. */
+    /** Null if the request is malformed, or its signature is wrong. */
     private @Nullable VerifiedRequest verify(StatusOrder order) {
         String scope = Objects.toString(order.scope(), "");
         String operationKey = Objects.toString(order.operationKey(), "");

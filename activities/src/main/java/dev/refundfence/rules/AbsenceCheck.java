@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Evaluates the look-ups that found nothing. They count only from when every send must show, so each send
- * restarts the count and the span.
+ * Decides whether enough look-ups have found nothing to say that the provider has no such refund. Only look-ups count
+ * that began after the latest send must have become visible, so each send restarts the count.
  */
 final class AbsenceCheck {
 
@@ -22,7 +22,7 @@ final class AbsenceCheck {
         this.notFoundAt = facts.notFoundAfter(visibleFrom);
     }
 
-    /** Whether there are enough not-founds, spread as widely as the contract requires. */
+    /** Whether as many look-ups have found nothing, over as long a span, as the provider's contract requires. */
     boolean isConfirmed() {
         return promise.findsWithoutId()
                 && notFoundAt.size() >= promise.notFoundTimes()
@@ -37,7 +37,7 @@ final class AbsenceCheck {
 
     private Duration spacing() {
         if (notFoundAt.isEmpty()) {
-            // The next look-up starts the span.
+            // No not-found has counted yet, so the next look-up is the start of the span and needs no spacing.
             return Duration.ZERO;
         }
         int missing = Math.max(1, promise.notFoundTimes() - notFoundAt.size());

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** Capped exponential backoff. There is no jitter, because the dispatcher already spreads refunds that are due together. */
 public final class Backoff {
 
-    // About as long as a lost packet or a provider's restart takes.
+    // The first wait: about as long as a lost packet or a provider's restart takes.
     static final Duration FIRST = Duration.ofSeconds(1);
 
-    // A dozen calls an hour per refund during a long outage, and a short wait after it.
+    // The cap: a dozen calls an hour for each refund during an outage, and at most five minutes' delay after it.
     static final Duration LONGEST = Duration.ofMinutes(5);
 
     /** The longest Retry-After that is obeyed, so that a provider cannot delay a refund indefinitely. */
@@ -40,12 +40,12 @@ public final class Backoff {
         return a.compareTo(b) <= 0 ? a : b;
     }
 
-    /** The wait, or the provider's Retry-After if that is longer. {@code outcome} is that of the last call; null if it was answered. */
+    /** The longer of {@code wait} and the provider's Retry-After in {@code outcome}, which may be null. */
     public static Duration atLeastAsAsked(Duration wait, @Nullable ProviderOutcome outcome) {
         return longer(wait, askedFor(outcome));
     }
 
-    /** The provider's Retry-After, as far as it is obeyed; zero if the outcome has none. */
+    /** The provider's Retry-After, capped at one hour; zero if the outcome has none. */
     public static Duration askedFor(@Nullable ProviderOutcome outcome) {
         return outcome instanceof ProviderOutcome.NotSent notSent && notSent.retryAfter() != null
                 ? shorter(notSent.retryAfter(), LONGEST_RETRY_AFTER)

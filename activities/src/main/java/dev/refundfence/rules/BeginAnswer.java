@@ -5,27 +5,30 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.Sending;
 import dev.refundfence.provider.StopReason;
 
-/** The result of begin-call. Only {@link Begun} allows a call, and only once per claim. */
+/**
+ * The result of begin-call: the transaction that checks a claim's fence and records a provider call before it is made.
+ * Only {@link Begun} allows the call, and only once per claim.
+ */
 public sealed interface BeginAnswer {
 
-    /** The call may be made now. {@code order} was read from the locked row. */
+    /** The call may be made now, with the data that was read from the refund's locked row. */
     record Begun(CallOrder order, Sending sending) implements BeginAnswer {}
 
-    /** Nothing has stopped the send so far, but its payment must be read at the provider. Begin again with the answer. */
+    /** No rule stops the send so far. Read the payment at its provider, and repeat begin-call with the answer. */
     record ReadFirst(PaymentQuery query, long readVersion) implements BeginAnswer {}
 
     /** {@link SendRules} stops the call. {@code note} is for people, and no decision reads it. */
     record Refused(StopReason reason, String note) implements BeginAnswer {
 
-        /** For a reason that needs no note. */
+        /** Uses the reason's code as the note. */
         public Refused(StopReason reason) {
             this(reason, reason.word());
         }
     }
 
-    /** The claim is no longer the newest. Its successor goes on. */
+    /** A newer claim has replaced this one, so this worker must not call the provider. */
     record Superseded() implements BeginAnswer {}
 
-    /** Another copy of the activity has begun this claim's call. */
+    /** This claim's call has begun before, for example because Temporal has run the activity twice. */
     record AlreadyBegun() implements BeginAnswer {}
 }

@@ -8,12 +8,12 @@ import dev.refundfence.refund.Fence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one call ended.
+ * How one send or look-up ended, as it is stored.
  *
  * @param key the refund; not its row id, which can belong to another refund after a database restore
  * @param fence the claim that made the call
  * @param kind a send or a look-up
- * @param outcome the adapter's interpretation
+ * @param outcome what the provider's adapter concluded from the reply
  * @param reply the provider's reply; null if there was none, as after a time-out
  */
 public record CallResult(

@@ -2,26 +2,35 @@ package dev.refundfence.rules;
 
 import dev.refundfence.core.Worded;
 
-/** Why a payment's outflows need a person. A refund in review has a {@code ReviewReason} instead. */
+/**
+ * Why a case is open. A case asks operators about the outflows of a payment: its refunds, chargebacks and transfers. A
+ * refund in manual review has a {@code ReviewReason} instead.
+ */
 public enum CaseReason implements Worded {
-    /** The caller heard that the refund was not paid by the provider, but an outflow for it is confirmed. */
+    /** We told the caller that the provider did not pay the refund, but a payout for it is now confirmed. */
     SUCCEEDED_AFTER_FAILED,
-    /** One debt may have been paid twice, with or without a refund of ours (docs/explanation/outflows.md). */
+    /** The customer may have got the same money twice, such as by refund and by chargeback. */
     PAID_TWICE,
-    /** The refund succeeded, but its confirmed outflow has another id or amount than the caller heard. */
+    /** The refund succeeded, but the provider's refund has another id or amount than we told the caller. */
     BOOKING_DIFFERS,
-    /** The caller heard that the refund was paid, but the outflow that paid it no longer counts for it, or is too small. */
+    /** We told the caller that the refund was paid, but that money came back, is pending, or is too little. */
     NOT_PAID_AFTER_ALL,
-    /** More has left the payment than was captured. */
+    /** More money has gone back to the customer than the payment has captured. */
     EXCEEDS_CAPTURED,
-    /** No look-up has confirmed or refuted a hint in time, or the reply to a send has shown a higher total than our records. */
+    /**
+     * A webhook or a file has reported an outflow, and no look-up has confirmed or refuted it in time. Or the reply to
+     * a send has shown a higher refunded total than our records.
+     */
     HINT_UNPROVEN,
-    /** An operator has recorded a transfer, and no second one has confirmed it. */
+    /** An operator has recorded a bank transfer, and no second operator has confirmed it. */
     TRANSFER_UNAPPROVED,
-    /** A report has put the payment's books in doubt, and the provider cannot be asked about it or has not answered in time. */
+    /** A report contradicts our records of the payment, and no read at the provider has explained that in time. */
     PAYMENT_UNREAD;
 
-    /** Whether two operators can accept our records as they are. In the other cases they must confirm or dismiss an outflow. */
+    /**
+     * Whether two operators can close the case by {@code accept_difference}. The other cases end only when their
+     * outflow is confirmed or dismissed.
+     */
     public boolean isDifference() {
         return this != HINT_UNPROVEN && this != TRANSFER_UNAPPROVED;
     }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the cases of one payment. Pure. */
+/** Finds the cases of one payment: the questions about its money that operators must decide. Pure. */
 record CaseRules(PaymentBooks books) {
 
     List<Case> cases() {
@@ -50,8 +50,9 @@ record CaseRules(PaymentBooks books) {
     }
 
     /**
-     * What operators accept with a case: all the money that may have paid the refund's debt. They may have accepted it because other
-     * money stood in for the missing one, or because one of two payouts had not arrived.
+     * A text that changes whenever the confirmed money changes that may have paid the refund's debt. A case that
+     * operators have accepted opens again when its fingerprint changes. For example, they accept a double payout while
+     * one of the two is pending, and that one then arrives.
      */
     private String payoutsFingerprint(@Nullable Refund refund) {
         return Stream.of(
@@ -68,7 +69,10 @@ record CaseRules(PaymentBooks books) {
                 .toString();
     }
 
-    /** What has failed or come back. Operators may have accepted a difference for money that only they had seen, or that was still to come. */
+    /**
+     * A text that changes whenever an outflow fails or comes back, or an operator's refund ends unpaid. Operators may
+     * have accepted a case because they counted on that money, so the case must then open again.
+     */
     private String reversalsFingerprint() {
         return books.outflows().stream()
                         .filter(outflow -> !outflow.counts() && outflow.kind() != Kind.UNEXPLAINED)
@@ -81,7 +85,10 @@ record CaseRules(PaymentBooks books) {
                         .toList();
     }
 
-    /** The outflows to compare. Left out are an open dispute, which may still be won, an open refund until it has ended, and history. */
+    /**
+     * The confirmed outflows that are checked for double payment. Left out are an open dispute, which may still be won,
+     * the money of a refund that is still open, and the earlier refunds that the caller has declared.
+     */
     private List<Payout> payouts() {
         Map<Long, List<Refund>> paid = new HashMap<>();
         for (Refund refund : books.refunds()) {
@@ -98,7 +105,10 @@ record CaseRules(PaymentBooks books) {
                 .toList();
     }
 
-    /** The case names the newest refund that may have been paid before. What operators accept says nothing about a further payout. */
+    /**
+     * The case names the newest refund that the repeated payouts belong to. Its fingerprint lists those payouts, so a
+     * further payout opens the case again after operators have accepted it.
+     */
     private Case paidTwice(Payouts.Repeat repeat) {
         Refund newest = repeat.of().stream()
                 .flatMap(payout -> payout.refunds().stream())
@@ -161,7 +171,9 @@ record CaseRules(PaymentBooks books) {
         return Math.max(0, reportedPaid - paid);
     }
 
-    /** Whether only operators have named it, while the provider names another id for the same refund. */
+    /**
+     * Whether the booked id may be mistyped: the provider never confirmed it, and names another id for the same refund.
+     */
     private boolean mayBeMistyped(Outflow booked) {
         return booked.status().proven() == null
                 && booked.source().isRefutable()
@@ -171,12 +183,12 @@ record CaseRules(PaymentBooks books) {
                                 && !other.source().isRefutable());
     }
 
-    /** Whether it is known to be enough for all the refunds that it is said to have paid. */
+    /** Whether the outflow's amount is known, and covers all the refunds that it is said to have paid. */
     private boolean coversItsDebts(Outflow outflow) {
         return books.hasKnownAmount(outflow) && books.counted(outflow) >= debtsClosedBy(outflow);
     }
 
-    /** What these outflows of the refund leave for it, after the other debts that they are said to have paid. */
+    /** How much of these outflows is left for the refund, after the other refunds that they are said to have paid. */
     private long amountLeftFor(Refund refund, List<Outflow> paid) {
         return paid.stream()
                 .mapToLong(
@@ -185,6 +197,7 @@ record CaseRules(PaymentBooks books) {
                 .sum();
     }
 
+    /** The sum of the refunds that this outflow is said to have paid. */
     private long debtsClosedBy(Outflow outflow) {
         long debts = books.answers().stream()
                 .filter(answer -> answer.paid() && Objects.equals(answer.outflowId(), outflow.id()))
@@ -197,7 +210,8 @@ record CaseRules(PaymentBooks books) {
         if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isToldPaid() : books.isBooked(outflow))) {
             return debts;
         }
-        // Its own refund is a further debt, unless operators have taken that for the one that they closed.
+        // The outflow has also paid its own refund. That adds to the debts, unless operators said that its own refund
+        // and the one that they closed with it are the same debt.
         boolean isFurtherDebt = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.counted(outflow)))
                 || books.answers().stream()
                         .anyMatch(answer -> answer.paid()
@@ -207,7 +221,7 @@ record CaseRules(PaymentBooks books) {
         return isFurtherDebt ? debts + own.amountMinor() : debts;
     }
 
-    /** Its own confirmed outflows, and those that have paid its debt according to two operators. */
+    /** The refund's own confirmed outflows, and those that two operators have named as having paid its debt. */
     private List<Outflow> confirmedFor(Refund refund) {
         Stream<Outflow> others = books.answers().stream()
                 .filter(answer -> refund.isToldPaid() && answer.paid() && answer.refundId() == refund.id())

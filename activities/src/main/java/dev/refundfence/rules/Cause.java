@@ -6,7 +6,7 @@ import dev.refundfence.core.Worded;
 public enum Cause implements Worded {
     /** Acceptance stored the refund and reserved its amount. */
     ACCEPTED,
-    /** Acceptance stored a refusal. */
+    /** The request was refused at acceptance, and is stored as a failed refund. */
     REFUSED,
     /** The caller declared it as an earlier refund, which another system has made. */
     DECLARED,
@@ -16,7 +16,7 @@ public enum Cause implements Worded {
     TAKEN_OVER,
     /** The provider confirmed the refund, and it was booked. */
     COMPLETED,
-    /** The holder released the refund until its next call is due. */
+    /** The worker released its claim until the refund's next call is due. */
     RESCHEDULED,
     /** The provider confirmed that no money moved and none will. */
     FAILED,
@@ -36,7 +36,7 @@ public enum Cause implements Worded {
     CONFIRM_NOTHING_MOVED,
     /** Two operators recorded that the customer got the money another way, such as by bank transfer. */
     PAID_ANOTHER_WAY,
-    /** Two operators said that other money has paid the same debt. */
+    /** Two operators said that other money, such as a dashboard refund, has already paid the customer. */
     ALREADY_PAID,
     /** Two operators said that the other money was for other debts, so the refund is sent. */
     BOTH_OWED,

@@ -6,13 +6,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the database can be trusted about one refund (docs/explanation/failover.md). Sends, cancels and operators' decisions all ask
- * this value. Immutable. Times are the database's.
+ * What a database failover or restore may have lost about one refund (docs/explanation/failover.md). Sends, cancels and
+ * operators' decisions all consult it. Immutable. Times are the database's.
  *
- * @param hasWebhookGap whether webhooks of the refund's provider may have been lost, and nothing has closed that gap yet
+ * @param hasWebhookGap whether the provider's webhooks may have been lost, and operators have not accepted that yet
  * @param doubt null unless a send of the refund may have been lost
  * @param lostKeys null unless the refund was sent, and a lost send may have used one of its keys
- * @param repeatsSince null unless the refund may repeat a lost request; otherwise no lost request is older than this
+ * @param repeatsSince null unless this refund may be the caller's repeat of a request that the database lost; else the
+ *     earliest time of such a lost request
  */
 public record DatabaseTrust(
         Check check,
@@ -21,18 +22,18 @@ public record DatabaseTrust(
         @Nullable LostKeys lostKeys,
         @Nullable Instant repeatsSince) {
 
-    /** What the checks for lost commits say now. Nothing is sent or cancelled unless they have passed. */
+    /** The state of the checks for lost commits. Nothing is sent or cancelled unless it is {@link #PASSED}. */
     public enum Check {
         PASSED,
-        /** This instance has not confirmed lately that no other database has replaced this one. */
+        /** This instance has not checked recently that its database is still the one in use. */
         OVERDUE,
-        /** The server has restarted, and another instance may be about to miss one of its commits. */
+        /** The database server has restarted, and another instance may still find that one of its commits is lost. */
         RESTARTED,
-        /** Commits may be lost, and no operator has adopted the database yet. */
+        /** Commits may be lost, and no operator has yet accepted (adopted) the database as it is. */
         FAILED
     }
 
-    /** Whether the tables may lack commits that no adoption has accounted for. */
+    /** Whether the database may lack commits, and no operator has adopted it since. */
     public boolean mayBeBehind() {
         return check == Check.RESTARTED || check == Check.FAILED;
     }
@@ -48,8 +49,9 @@ public record DatabaseTrust(
     }
 
     /**
-     * Whether money may have left the payment unknown to us, and no read would show it. Sends and transfers wait then. The ledger and the
-     * providers without keys show their refunds, but only callers report chargebacks there.
+     * Whether sends and transfers must wait, because a lost webhook may have reported money that a read of the payment
+     * would not show. That holds where payments are not read, and at the providers without keys, whose reads show
+     * refunds but no chargebacks.
      */
     public boolean waitsForLostWebhooks(ProviderContract contract) {
         return hasWebhookGap && (!contract.terms().readsPayment() || contract.goesByDifference());
@@ -63,11 +65,12 @@ public record DatabaseTrust(
     /**
      * The times that say how old the key of a lost send can be.
      *
-     * <p>For example, Adyen refuses 45.00 for a low balance on day 0, and pays it on day 1 under the next key. A restore loses that send.
-     * A send of the same key on day 9 would be the first in our records, but Adyen would pay again. Any number of renewals may be lost,
-     * so no key of the refund counts as younger than the loss, even after operators have ended the {@link Doubt}.
+     * <p>For example, Adyen refuses 45.00 for a low balance on day 0, and pays it on day 1 under the next key. A
+     * restore loses that send. A send of the same key on day 9 would be the first in our records, but Adyen would pay
+     * again. Any number of renewals may be lost, so no key of the refund counts as younger than the loss, even after
+     * operators have checked the refund.
      *
-     * @param lossFrom the start of the loss; null if it is unknown
+     * @param lossFrom the start of the period whose commits may be lost; null if it is unknown
      * @param firstSentAt the refund's first recorded send, under any key
      * @param oldestSentAt the first recorded send under a key that a lost send may have repeated; null if there is none
      */
@@ -82,7 +85,9 @@ public record DatabaseTrust(
                 Instant oldest = oldestSentAt != null && oldestSentAt.isBefore(lossFrom) ? oldestSentAt : lossFrom;
                 return !now.isBefore(oldest.plus(keyLife));
             }
-            // A first send after the lost keys had expired relied on the operators' check, and not on any key.
+            // The first recorded send came after the lost keys had expired. If it came after the loss too, operators
+            // have checked the refund at the provider before it, so no lost key matters. Otherwise its own key can
+            // expire.
             return firstSentAt.isBefore(lossUntil) && !now.isBefore(firstSentAt.plus(keyLife));
         }
     }

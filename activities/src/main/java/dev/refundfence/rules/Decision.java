@@ -24,7 +24,7 @@ public sealed interface Decision {
                 });
     }
 
-    /** What the workflow is told of it. */
+    /** The kind of decision, from which the workflow takes the name of its next step. */
     default CallReport.Verdict verdict() {
         return switch (this) {
             case Complete c -> CallReport.Verdict.COMPLETE;
@@ -34,7 +34,7 @@ public sealed interface Decision {
         };
     }
 
-    /** Book the refund as done. */
+    /** Record the refund as paid, under the provider's id. */
     record Complete(String providerRefundId) implements Decision {}
 
     /**
@@ -42,14 +42,14 @@ public sealed interface Decision {
      *
      * @param next what the next claim is for
      * @param after how long to wait, by the database's clock
-     * @param why the explanation
+     * @param why the reason, for operators
      */
     record Reschedule(NextAction next, Duration after, Why why) implements Decision {}
 
     /** No money moved and none will: book the failure and release the reservation. {@code code} is the provider's. */
     record Fail(String code) implements Decision {}
 
-    /** An operator must decide. */
+    /** Put the refund into manual review, where an operator decides. */
     record Review(ReviewReason reason, Why why) implements Decision {}
 
     /**
@@ -60,7 +60,6 @@ public sealed interface Decision {
      */
     record Why(String text, @Nullable String providerRefundId) {
 
-        /** An explanation without a refund id. */
         public static Why because(String text) {
             return new Why(text, null);
         }

@@ -9,11 +9,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for a provider that takes no key, and shows only how much of a payment is refunded (docs/explanation/providers-without-keys.md). Pure.
- * Amounts are minor units.
+ * The rules for a provider that takes no key, and shows only how much of a payment is refunded
+ * (docs/explanation/providers-without-keys.md). Pure. Amounts are minor units.
  *
- * <p>For example, the total was 0 before we sent 500, the reply was lost, and now it is 500. That may be our refund, or one from the
- * dashboard while our request was lost too. So it is booked only if that makes no difference, or the merchant has ruled it out.
+ * <p>For example, the total was 0 before we sent 500, the reply was lost, and now it is 500. That may be our refund, or
+ * one from the dashboard while our request was lost too. So the rise is booked as our refund only if nothing of the
+ * payment is left to refund, or the merchant has declared that nobody else refunds.
  */
 public final class DifferenceRules {
 
@@ -22,12 +23,14 @@ public final class DifferenceRules {
 
     private DifferenceRules() {}
 
-    /** What the provider's total must be: all confirmed refunds of the payment, whoever made or confirmed them. */
+    /** The refunded total that the provider should show: the sum of all confirmed refunds in our records. */
     public static long booked(PaymentBooks books) {
         return books.summed().refunded() + books.sum(DifferenceRules::isInTotal);
     }
 
-    /** The listed refunds that our records lack, with their amounts. Needs books in which nothing is summed. */
+    /**
+     * The amounts, by id, of the provider's listed refunds that our records lack. {@code books} must have every refund.
+     */
     public static Map<String, Long> unknown(RefundedTotal total, PaymentBooks books) {
         Set<String> known = books.outflows().stream()
                 .filter(DifferenceRules::isInTotal)
@@ -43,8 +46,8 @@ public final class DifferenceRules {
     }
 
     /**
-     * Whether the payment's past agrees with the declaration that nobody else refunds it. It does not once other money has appeared, or
-     * a person has closed a refund whose request may still be carried out.
+     * Whether this payment fits the merchant's declaration that nobody else refunds ({@code only-refunder}). It does
+     * not if it has a refund from outside, or operators have closed a refund whose send may still be carried out.
      */
     public static boolean hasOnlyOurRefunds(PaymentBooks books) {
         return !mayGetALateRequest(books)
@@ -62,13 +65,13 @@ public final class DifferenceRules {
     }
 
     /**
-     * The one send that may have been carried out.
+     * Our send whose outcome is in question.
      *
-     * @param baselineMinor the total that was read before it
-     * @param accepted the provider's reply that it is pending; null if there is none
-     * @param wasPending whether any look-up since has seen a refund on its way
-     * @param isOver whether it can no longer arrive, and must show by now
-     * @param localId what it is booked as where the provider names no id
+     * @param baselineMinor the payment's refunded total just before the send
+     * @param accepted the provider's reply that the refund is pending; null if there is none
+     * @param wasPending whether any look-up since the send has shown a pending refund
+     * @param isOver whether the send can no longer arrive, and would show in the total by now
+     * @param localId the id under which the refund is booked if the provider gives none
      */
     public record Send(
             long baselineMinor,
@@ -81,12 +84,16 @@ public final class DifferenceRules {
     /**
      * The payment as it was read after the send.
      *
-     * @param unknown as {@link DifferenceRules#unknown}
-     * @param isOursAlone whether the merchant has declared itself the only refunder, and none of our records contradicts that
+     * @param unknown the listed refunds that our records lack
+     * @param isOursAlone whether the merchant has declared itself the only refunder, and none of our records
+     *     contradicts that
      */
     public record Read(RefundedTotal total, long capturedMinor, Map<String, Long> unknown, boolean isOursAlone) {
 
-        /** The id of the one new refund, if it has this amount; {@code otherwise} if refunds have no ids; else null. */
+        /**
+         * The id under which to book our send: that of the only new refund, if it has this amount. {@code otherwise} if
+         * the provider lists no refunds. Null if the list has no such single match.
+         */
         public @Nullable String idOf(long amountMinor, String otherwise) {
             if (total.listed().isEmpty()) {
                 return otherwise;
@@ -97,7 +104,7 @@ public final class DifferenceRules {
         }
     }
 
-    /** What became of the send. No outcome leads to another send: a not-found ends in review too. */
+    /** Infers the send's outcome from the payment's total. No outcome, not even a not-found, leads to a resend. */
     public static ProviderOutcome judge(Send send, Read read) {
         RefundedTotal total = read.total();
         String named = send.accepted() == null ? null : send.accepted().providerRefundId();
@@ -114,7 +121,7 @@ public final class DifferenceRules {
         if (total.capture() != RefundedTotal.Capture.DONE || (rise != 0 && rise != send.amountMinor())) {
             return unclear(send);
         }
-        // A pending refund can still be cancelled in the dashboard.
+        // Book nothing yet, because a pending refund can still be cancelled in the provider's dashboard.
         if (total.pending()) {
             return new ProviderOutcome.Pending(null, "a refund of the payment is on its way");
         }
@@ -123,13 +130,13 @@ public final class DifferenceRules {
                     ? new ProviderOutcome.NotFound("the payment's total")
                     : unclear(send);
         }
-        // If nothing is left, nobody can be owed more, whoever made the last refund.
+        // If the payment is now refunded in full, the customer cannot be owed more, whoever made the last refund.
         boolean isOurs = send.accepted() != null || total.minor() == read.capturedMinor() || read.isOursAlone();
         String id = read.idOf(send.amountMinor(), send.localId());
         return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unclear(send);
     }
 
-    // A person is asked only when our own request can no longer change the total.
+    // Manual review begins only when our own send can no longer change the total. Until then, look up again.
     private static ProviderOutcome unclear(Send send) {
         return send.isOver() ? UNCLEAR : new ProviderOutcome.Unknown("the total does not tell yet");
     }

@@ -15,12 +15,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which known refund each declared one is, so that none counts twice. For example, a shop declares 15.00 of 3 June without an id, and
- * Stripe lists re_1 of 15.00 of 4 June. They are one refund. In doubt they are two, which only lowers what is refundable. Pure.
+ * Matches the earlier refunds that a caller declares with the refunds that we already know, so that none counts twice.
+ * For example, a shop declares 15.00 of 3 June without an id, and Stripe lists re_1 of 15.00 of 4 June. They are one
+ * refund. If the match is uncertain they count as two, which only lowers what is refundable. Pure.
  */
 public final class HistoryMatching {
 
-    /** An old system may have noted when it asked, and the provider when it paid: a weekend apart. */
+    /**
+     * How far the two dates may differ: the caller may have noted a Friday's request, and the provider Monday's payout.
+     */
     private static final Duration DATE_MARGIN = Duration.ofDays(3);
 
     private HistoryMatching() {}
@@ -28,12 +31,13 @@ public final class HistoryMatching {
     /**
      * A refund of the payment, from our records or from its provider's list.
      *
-     * @param reference the provider's id, or our own name
+     * @param reference the provider's id of the refund, or a name of ours if it has none
      * @param hasId whether the reference is the provider's id
      * @param amount null if unknown
-     * @param madeBy null if unknown
-     * @param operationKey of the refund that it pays; null if none
-     * @param isExpected whether a complete declaration must have it too, because it was declared before or the provider lists all refunds
+     * @param madeBy a time by which the provider had made it; null if unknown
+     * @param operationKey the key of our refund that it belongs to; null if none
+     * @param isExpected whether the caller's declaration should contain it, because it was declared before, or the
+     *     provider lists all refunds
      */
     public record Known(
             String reference,
@@ -44,7 +48,9 @@ public final class HistoryMatching {
             @Nullable String operationKey,
             boolean isExpected) {}
 
-    /** The known refund of each declared one, by its index in {@code declared}. No refund is used twice, and a new one is missing. */
+    /**
+     * Maps the index of each declared refund to its match. No known refund is used twice. A new refund has no entry.
+     */
     public static Map<Integer, Known> match(List<EarlierRefund> declared, String currency, Collection<Known> known) {
         List<BiPredicate<EarlierRefund, Known>> surestFirst = List.of(
                 (refund, other) -> other.reference().equals(refund.providerRefundId()),
@@ -61,7 +67,7 @@ public final class HistoryMatching {
                         && other.counts()
                         && refund.operationKey() == null
                         && fitsByDate(refund, other));
-        // A refund with a date has fewer candidates than one without, and so chooses first.
+        // A declared refund with a date has fewer candidates than one without, so it is matched first.
         List<Integer> datedFirst = IntStream.range(0, declared.size())
                 .boxed()
                 .sorted(Comparator.comparing(

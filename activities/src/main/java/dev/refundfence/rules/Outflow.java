@@ -9,14 +9,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One movement of money from a payment to its customer, whoever caused it (docs/explanation/outflows.md). Times are the database's.
+ * One movement of money from a payment back to its customer, whoever caused it: a refund, a chargeback or a bank
+ * transfer (docs/explanation/outflows.md). An outflow <em>counts</em> while it lowers the payment's balance. Times are
+ * the database's.
  *
  * @param reference the provider's id of the refund or dispute, or our own name for a transfer
- * @param pays the row id of the refund that it pays; null if none
- * @param assigned whether it was made outside, and an operator or the caller has said that it pays that refund
+ * @param pays the row id of our refund that this money belongs to; null if none
+ * @param assigned whether we did not send it, and an operator or the caller has said that it pays that refund
  * @param amount as reported; null if unknown
- * @param watched whether operators have ever decided on it, closed a refund with it, or accepted a shortfall beside it, or
- *     a list that did not explain the total has lacked it, or it was booked at a provider without keys
+ * @param watched whether it is looked up again even after the provider has confirmed it. Set when operators have
+ *     decided on it or relied on it, when a list of refunds has lacked it, or when it was booked at a provider without
+ *     keys
  * @param madeBy a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it counts, with this amount; null if it never did
  * @param confirmedAt when it was last confirmed, or {@linkplain #hasArrivedSince arrived}; null if never
@@ -35,15 +38,20 @@ public record Outflow(
         @Nullable Instant countedAt,
         @Nullable Instant confirmedAt) {
 
-    /** Covers two clocks, and a customer who asks the shop and its support on the same day. */
+    /**
+     * How much older than a request the provider's date of a refund must be. It allows for clock differences, and for a
+     * customer who asks the shop and its support on the same day.
+     */
     private static final Duration DATE_MARGIN = Duration.ofDays(1);
 
-    /** The reference of a payment's unexplained money. {@code cause}: the dispute's id or the event's type; null if none is named. */
+    /**
+     * The reference of an {@link Kind#UNEXPLAINED} outflow. {@code cause}: a dispute's id, an event's type, or null.
+     */
     public static String unexplainedReference(String providerPaymentId, @Nullable String cause) {
         return cause == null ? providerPaymentId : providerPaymentId + " " + cause;
     }
 
-    /** For people: the type of the event that an {@link Source#UNCOLLECTED} outflow stands for; null for any other source. */
+    /** The type of the event that reported an {@link Source#UNCOLLECTED} outflow; null for any other source. */
     public @Nullable String uncollectedBy() {
         return source == Source.UNCOLLECTED ? reference.substring(reference.indexOf(' ') + 1) : null;
     }
@@ -62,15 +70,15 @@ public record Outflow(
 
     /** What is known about the money. */
     public enum State implements Worded {
-        /** Only a hint or a proposal shows it. It counts. */
+        /** Unconfirmed: only a webhook, a file or one operator says so. It already lowers the balance. */
         REPORTED,
-        /** The provider or two operators have confirmed that it is gone or on its way. It counts. */
+        /** The provider or two operators have confirmed that the money is gone or on its way. It lowers the balance. */
         CONFIRMED,
-        /** It failed, came back, was refuted or was dismissed. */
+        /** The money failed, came back, was refuted or was dismissed. It no longer lowers the balance. */
         REVERSED
     }
 
-    /** Who told us of it. */
+    /** How we learnt of the outflow. */
     public enum Source implements Worded {
         SEND,
         LOOKUP,
@@ -79,26 +87,27 @@ public record Outflow(
         /** A rise of the payment's total at a provider without keys. It may be the sum of several refunds. */
         TOTAL,
         EVENT,
-        /** An event that says that a bank has taken money, without the amount. Only a dispute explains it. */
+        /** A webhook that says that a bank has taken money, without the amount. A dispute must explain it. */
         BANK,
-        /** An event that says that the payment was never collected. */
+        /** A webhook that says that the payment was never collected. */
         UNCOLLECTED,
         SETTLEMENT,
         /** The caller has reported a lost dispute, or a refund that is no {@link #HISTORY}. */
         CALLER,
-        /** The caller has declared it as an earlier refund, and it is still as declared. See {@link Outflow#isHistory}. */
+        /** The caller has declared it with the payment, as a refund by another system. See {@link #isHistory}. */
         HISTORY,
         OPERATOR;
 
-        /** Whether a person wrote it, so that the provider's denials refute it. */
+        /** Whether the source is a settlement file or an operator, so that look-ups which find nothing refute it. */
         public boolean isRefutable() {
             return this == SETTLEMENT || this == OPERATOR;
         }
     }
 
     /**
-     * Whether the caller has said that it paid another debt than any of its requests. For example, a shop registers a ticket with the 15.00
-     * that its old system gave back, and then asks for 15.00 under a new key. The old refund counts, but is no suspect of the new one.
+     * Whether the caller has declared it as an earlier refund by another system. For example, a shop registers a ticket
+     * with the 15.00 that its old system gave back, and then asks for 15.00 under a new key. The old refund lowers the
+     * balance, but does not stop the new one as a possible duplicate.
      */
     public boolean isHistory() {
         return source == Source.HISTORY;
@@ -109,7 +118,7 @@ public record Outflow(
         return kind == Kind.DISPUTE && source == Source.CALLER;
     }
 
-    /** Whether it is a rise of the payment's total by more than this amount, so that a refund of this amount may be a part of it. */
+    /** Whether it is only known as a rise of the refunded total, large enough to hide a refund of this amount. */
     boolean mayContain(long minor) {
         return source == Source.TOTAL && amount != null && amount.minor() > minor;
     }
@@ -117,7 +126,7 @@ public record Outflow(
     /** How the reference of every transfer begins. */
     public static final String TRANSFER_PREFIX = "resolution-";
 
-    /** The reference of the transfer that the proposal with this id has recorded. */
+    /** The reference of the bank transfer that an operator's proposal with this id has recorded. */
     public static String transferOf(long proposal) {
         return TRANSFER_PREFIX + proposal;
     }
@@ -140,14 +149,15 @@ public record Outflow(
         return status.proven() == ReportedRefund.Status.PENDING;
     }
 
-    /** When we learnt that this money is gone. A dispute that a file shows while it is open is news again when it is lost. */
+    /** When we learnt that this money is gone. For a confirmed dispute that is its loss, not its first report. */
     Instant learntAt() {
         return Objects.requireNonNull(kind == Kind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
     }
 
     /**
-     * Whether it is older than a request of that time. A refund's date at the provider counts, if it is earlier by more than a day. For
-     * example, goodwill of a month ago is older than today's request even if its webhook was lost.
+     * Whether this outflow is older than a request of that time: we knew of it by then, or the provider dates the
+     * refund more than a day earlier. So last month's goodwill refund is older than today's request, even if we hear of
+     * it only now.
      */
     boolean predates(Instant request) {
         return learntAt().isBefore(request) || (kind == Kind.REFUND && isBefore(madeBy, request.minus(DATE_MARGIN)));
@@ -158,25 +168,28 @@ public record Outflow(
         return isBefore(countedAt, time) || isBefore(madeBy, time);
     }
 
-    /** Whether it has failed or was dismissed, and the provider has since said something else that no look-up has answered. */
+    /** Whether it has failed or was dismissed, but a webhook that no look-up has checked yet says otherwise. */
     public boolean isReversedButInDoubt() {
         OutflowStatus.Doubt doubt = status.doubt();
         return !counts() && doubt != null && !doubt.refutable() && status.isInDoubt();
     }
 
-    /** Whether it is confirmed, and a hint that no look-up has answered says something else than "succeeded". */
+    /** Whether it is confirmed, but a report that no look-up has checked yet gives another status than "succeeded". */
     public boolean mayHaveComeBack() {
         OutflowStatus.Doubt doubt = status.doubt();
         return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
     }
 
-    /** Whether it is a confirmed loss, and a file has a further chargeback that no read has answered. */
+    /** Whether it is a lost dispute, and a settlement file shows a further chargeback that is not checked yet. */
     boolean mayHaveGrown() {
         OutflowStatus.Doubt doubt = status.doubt();
         return kind == Kind.DISPUTE && isConfirmed() && doubt != null && doubt.says() == ReportedRefund.Status.UNKNOWN;
     }
 
-    /** Whether it has succeeded, and {@code before} was pending, or was a refund that was unproven or that the provider had put in doubt. */
+    /**
+     * Whether the provider now confirms success, and did not in the earlier version {@code before}: that was pending,
+     * or was a refund that the provider had not confirmed or had contradicted by a webhook.
+     */
     public boolean hasArrivedSince(Outflow before) {
         OutflowStatus.Doubt doubt = before.status.doubt();
         boolean wasContradicted = doubt != null && !doubt.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
@@ -192,19 +205,19 @@ public record Outflow(
                 && status.proven() != ReportedRefund.Status.FAILED;
     }
 
-    /** Whether the provider has more to tell. What operators have decided or relied on is polled, because it may have changed unreported. */
+    /** Whether the outflow must be looked up: it is pending, has an unchecked report, or is {@code watched}. */
     public boolean needsLookUp() {
         boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallersLoss();
         return status.needsLookUp()
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
     }
 
-    /** What a decision about it rests on. */
+    /** A text that changes when the money or its unchecked reports change, so that an outdated decision is noticed. */
     public String facts() {
         return money() + " " + status.isInDoubt();
     }
 
-    /** What is known about the money, leaving hints aside. */
+    /** A text that changes when the outflow's state, amount, refund or proven status changes. */
     public String money() {
         return id + " " + state() + " " + amount + " " + pays + " " + status.proven();
     }
@@ -218,7 +231,7 @@ public record Outflow(
         return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
     }
 
-    /** Adds two amounts. Thousands of false lines must not overflow a sum. */
+    /** Adds two amounts up to a cap, so that a file with thousands of huge false amounts cannot overflow the sum. */
     static long plus(long sum, long minor) {
         return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
     }

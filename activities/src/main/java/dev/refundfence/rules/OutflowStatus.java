@@ -12,13 +12,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known about one outflow, and how hints, proofs and people change that. All methods are pure, and {@code now} is database
- * time.
+ * What is known about one outflow (a refund, chargeback or transfer), and how reports and operators change that. A
+ * <em>proof</em> is a report that we trust, such as the reply to our own call. A <em>hint</em>, such as most webhooks
+ * or a file's line, must be checked by a look-up. All methods are pure, and {@code now} is database time.
  *
- * <p>For example, a webhook says that a confirmed refund has failed. That is a hint, so the refund still counts, and is in doubt. A
- * look-up then proves the failure, which reverses the outflow. If no look-up answers for a day, the doubt is overdue: a case.
+ * <p>For example, a webhook says that a confirmed refund has failed. That is a hint, so the refund still lowers the
+ * balance. A look-up then proves the failure, which reverses the outflow. If no look-up answers for a day, the hint is
+ * overdue, and operators get a case.
  *
- * @param proven what the provider has last proven; null if nothing
+ * @param proven the status in the provider's latest proof; null if there is none
  * @param overruled whether operators have set the state, or have closed a refund with it
  * @param doubt the hint that no proof has answered; null if there is none
  */
@@ -32,21 +34,22 @@ public record OutflowStatus(
     public static final OutflowStatus NONE = new OutflowStatus(State.REVERSED, null, false, null);
 
     /**
-     * A hint that waits for its proof.
+     * A hint that no look-up has confirmed or refuted yet.
      *
-     * @param refutable whether a person wrote it
+     * @param refutable whether it came from an operator or a file, so that look-ups which deny it can end it
      * @param denials how many look-ups have contradicted it
-     * @param overdue whether a person must decide
+     * @param overdue whether look-ups have not settled it, so that operators must decide
      */
     public record Doubt(Status says, boolean refutable, Instant since, int denials, boolean overdue) {
 
-        // Hints come in any order. A look-up may lag behind one of a failure, so no other hint replaces that.
+        // Hints arrive in any order, and a look-up may lag behind a failure. So no later hint replaces a hint of a
+        // failure.
         private Doubt mergedWith(Status also, boolean alsoRefutable) {
             if (says == Status.FAILED && also != Status.FAILED) {
                 return this;
             }
-            // Any proof of a success would end a doubt that says "succeeded", even a proof that is older than this
-            // hint.
+            // Keep the earlier hint's status. If it became "succeeded", even a proof of success that is older than the
+            // earlier hint would end the checking.
             if (also == Status.SUCCEEDED) {
                 return new Doubt(says, alsoRefutable && refutable, since, 0, overdue);
             }
@@ -59,7 +62,7 @@ public record OutflowStatus(
                     : new Doubt(says, refutable, since, denials + 1, overdue);
         }
 
-        // The look-ups of a denied hint are spread over the contract's span: see pause.
+        // Refuting a hint takes as many denials, over as long a span, as the contract requires for a not-found.
         private boolean isRefuted(LookupPromise promise, Instant now) {
             return denials >= promise.notFoundTimes()
                     && !now.isBefore(since.plus(promise.visibilityDelay()).plus(promise.notFoundSpan()));
@@ -70,30 +73,35 @@ public record OutflowStatus(
         }
     }
 
-    /** Whether a hint says something else than our records. A hint of a failure is kept for a success that may arrive after it. */
+    /**
+     * Whether an open hint contradicts our records. A hint of a failure does not contradict a reversed outflow. It is
+     * kept all the same, because an older report of the success may still arrive.
+     */
     public boolean isInDoubt() {
         return doubt != null && !(state == State.REVERSED && doubt.says() == Status.FAILED);
     }
 
-    /** Whether the doubt is a case for a person. */
+    /** Whether a contradicting hint is overdue, so that operators get a case. */
     public boolean isOverdue() {
         return doubt != null && doubt.overdue() && isInDoubt();
     }
 
-    /** Whether the provider has more to tell. */
+    /** Whether the outflow must be looked up, because a hint contradicts our records or the outflow is pending. */
     public boolean needsLookUp() {
         return isInDoubt() || proven == Status.PENDING;
     }
 
     /**
-     * After a hint. It can make an outflow count, but never stop counting. The provider's own word counts even against operators who
-     * dismissed the outflow, if it had proven nothing or reports a success: the money may have come back, and left again.
+     * The status after a hint. A hint can make an outflow lower the balance, but can never reverse it.
+     *
+     * <p>The provider's own webhook even revives an outflow that operators have dismissed, if the provider had proven
+     * nothing before, or now reports a success. The money may have come back, and left again.
      *
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
     public OutflowStatus hinted(Status says, boolean refutable, boolean failureIsFinal, Instant now) {
-        // A bank transfer that comes back makes a succeeded refund pending again, and we may not know of the success
-        // yet.
+        // A hint of "pending" after a proof is always checked. A refund whose bank transfer bounces goes from succeeded
+        // to pending again, and we may have missed the success in between.
         boolean agrees = says == Status.FAILED
                 ? state == State.REVERSED && (overruled || proven == Status.FAILED)
                 : state == State.CONFIRMED && says != Status.UNKNOWN && !(says == Status.PENDING && proven != null);
@@ -112,7 +120,10 @@ public record OutflowStatus(
                 doubt == null ? new Doubt(says, refutable, now, 0, false) : doubt.mergedWith(says, refutable));
     }
 
-    /** After a file's line about a dispute. Where the provider has proven the loss, the line may be a further amount, so a look-up is due. */
+    /**
+     * The status after a settlement file's line about this dispute. If the provider has already proven the loss, the
+     * line may be a further chargeback, so a look-up is due.
+     */
     public OutflowStatus chargedBackAgain(Instant now) {
         return state == State.CONFIRMED && proven != null && doubt == null
                 ? hinted(Status.UNKNOWN, true, false, now)
@@ -120,9 +131,9 @@ public record OutflowStatus(
     }
 
     /**
-     * After a proof. A failure beats a success in any order, unless the provider executes failed refunds again.
+     * The status after a proof. A failure beats a success in any order, unless the provider retries failed refunds.
      *
-     * @param current whether it is known to be newer than all other proofs
+     * @param current whether this proof is known to be newer than all others
      */
     public OutflowStatus afterProof(Status shown, boolean current, boolean failureIsFinal, Instant now) {
         boolean failed = shown == Status.FAILED;
@@ -140,7 +151,8 @@ public record OutflowStatus(
                 && (doubt.says() == Status.FAILED
                         || doubt.says() == Status.UNKNOWN
                         || (doubt.says() == Status.PENDING && shown == Status.SUCCEEDED));
-        // Operators may have seen a return that is newer than this first proof.
+        // Operators dismissed the outflow before its first proof came. They may have seen the money come back since, so
+        // the outflow counts, and their dismissal becomes a hint of a failure that look-ups check.
         if (overruled && state == State.REVERSED && proven == null && !failed) {
             return new OutflowStatus(State.CONFIRMED, shown, false, new Doubt(Status.FAILED, true, now, 0, false));
         }
@@ -148,7 +160,7 @@ public record OutflowStatus(
                 overrulingStands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, overrulingStands, hintMayBeNewer ? doubt : null);
     }
 
-    /** After a look-up that began after the newest hint, and showed the outflow. */
+    /** The status after a look-up that began after the newest hint, and found the outflow. */
     public OutflowStatus shown(Status shown, boolean failureIsFinal, ProviderContract contract, Instant now) {
         if (shown == Status.UNKNOWN) {
             return unanswered(contract, now);
@@ -174,10 +186,10 @@ public record OutflowStatus(
     }
 
     /**
-     * After a look-up that did not find the outflow. That says nothing against the provider's own word, because a key of the wrong
-     * account gets the same reply.
+     * The status after a look-up that did not find the outflow. That never refutes the provider's own webhook, because
+     * an API key of the wrong account gets the same reply.
      *
-     * @param refutable whether only people have told of it
+     * @param refutable whether only operators or files have reported the outflow
      */
     public OutflowStatus notFound(boolean refutable, ProviderContract contract, Instant now) {
         if (doubt == null || !refutable || proven != null) {
@@ -187,15 +199,16 @@ public record OutflowStatus(
         if (!denied.isRefuted(contract.lookup(), now)) {
             return with(denied);
         }
-        // Two operators may have mistyped the id of a real refund, so reversing it is for people too.
+        // Operators may have confirmed a real refund under a mistyped id, so only operators may reverse it.
         return state == State.CONFIRMED
                 ? with(denied.asOverdueHint())
                 : new OutflowStatus(State.REVERSED, null, overruled, null);
     }
 
     /**
-     * After a look-up has shown an entry that is probably no refund. That is no proof, so a later hint counts again, and an earlier proof
-     * stands. So does a confirmation by operators, but it is a case if it is still in doubt or the entry is of another payment.
+     * The status after a look-up has found an entry that is probably no refund, such as the released rest of a partial
+     * capture at Stripe. The outflow is forgotten, unless a proof or two operators have confirmed it. Operators'
+     * confirmation becomes a case if it has an open hint, or the entry is of another payment.
      */
     public OutflowStatus noRefund(boolean ofAnotherPayment, Instant now) {
         if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
@@ -210,13 +223,13 @@ public record OutflowStatus(
         return ofAnotherPayment ? with(new Doubt(Status.SUCCEEDED, true, now, 0, true)) : this;
     }
 
-    /** After a look-up without an answer, or where none is possible. */
+    /** The status after a look-up that got no answer, or where the provider has no look-up. */
     public OutflowStatus unanswered(ProviderContract contract, Instant now) {
         if (doubt == null || doubt.overdue()) {
             return this;
         }
-        // Where nothing can be asked, a hint against a final failure or "pending" after a success is nearly always
-        // late.
+        // Drop a hint that is nearly always just outdated: one against a final failure, if it cannot be checked or is
+        // from a person or a file, and a "pending" after a success that cannot be checked.
         boolean canAsk = !contract.lookup().ways().isEmpty();
         boolean hasFailed = state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
         if ((hasFailed && (doubt.refutable() || !canAsk))
@@ -226,7 +239,7 @@ public record OutflowStatus(
         if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
-        // Operators may have mistyped the id, and the provider can still say so when it answers again.
+        // Keep checking an id that only operators or a file gave. When the provider answers again, it can show a typo.
         if (state == State.CONFIRMED
                 && proven == null
                 && doubt.refutable()
@@ -240,22 +253,26 @@ public record OutflowStatus(
         return with(changesNoSum ? null : doubt.asOverdueHint());
     }
 
-    /** A copy whose doubt is shown to operators as a case at once. A look-up can still end that doubt. */
+    /** A copy whose open hint is a case for operators at once. A look-up can still settle the hint. */
     public OutflowStatus overdue() {
         return with(doubt == null ? null : doubt.asOverdueHint());
     }
 
-    /** After two operators have confirmed or dismissed it. That stands until the provider proves something new. */
+    /** The status after two operators have confirmed or dismissed the outflow. Only a new proof changes it. */
     public OutflowStatus overruledAs(State decided) {
         return new OutflowStatus(decided, currentProof(), true, null);
     }
 
-    /** A proven failure is outdated by a hint that has made the outflow count again, or that has become a case. */
+    /**
+     * The latest proof; null if it is a failure that a later hint has outdated, by reviving the outflow or as a case.
+     */
     private @Nullable Status currentProof() {
         return proven == Status.FAILED && (state == State.REPORTED || isOverdue()) ? null : proven;
     }
 
-    /** After operators have closed a refund with it. An id that the provider has not confirmed is in doubt. */
+    /**
+     * The status after operators have booked a refund as this outflow. An unconfirmed id gets a hint, to be looked up.
+     */
     public OutflowStatus booked(Instant now) {
         if (state == State.CONFIRMED) {
             return new OutflowStatus(state, proven, true, doubt);
@@ -268,16 +285,16 @@ public record OutflowStatus(
                 mayHaveFailed ? doubt : new Doubt(Status.SUCCEEDED, true, now, 0, false));
     }
 
-    /** After operators have seen at the provider that a pending refund has succeeded, where no look-up could ever confirm that. */
+    /** Drops a proof of "pending", when operators have seen an outcome that no look-up could confirm. */
     public OutflowStatus noLongerPending() {
         return proven == Status.PENDING ? new OutflowStatus(state, null, overruled, doubt) : this;
     }
 
-    /** When to look it up next, after a look-up: as long as it has been in doubt, within the contract's polling intervals. */
+    /** The delay until the next look-up: the age of the hint or outflow, within the contract's polling intervals. */
     public Duration pause(Instant countedAt, ProviderContract contract, Instant now) {
         TimeLimits limits = contract.timeLimits();
         Duration age = Duration.between(doubt == null ? countedAt : doubt.since(), now);
-        // A booking is read again when its request can no longer arrive, and then ever more rarely.
+        // At a provider without keys, check a booked refund when its send must be visible, and then ever more rarely.
         if (contract.goesByDifference() && !needsLookUp()) {
             return Backoff.longer(contract.sendShowsWithin(), age);
         }

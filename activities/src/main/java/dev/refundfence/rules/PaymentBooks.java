@@ -20,26 +20,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One payment's refunds and outflows, and all that follows from them: its sums, its cases, and the money that may have paid a
- * refund's debt already (docs/explanation/outflows.md). Pure and immutable. Amounts are minor units of the payment's currency.
+ * One payment's refunds and outflows (the money that has gone back to the customer), and what follows from them: its
+ * balance, its cases for operators, and the money that may already have paid a refund's debt
+ * (docs/explanation/outflows.md). A <em>debt</em> is what the customer is owed, such as 30.00 for returned goods;
+ * several requests may be for one debt. Pure and immutable. Amounts are minor units of the payment's currency.
  *
- * <p>The books of a {@linkplain #isPlain plain} payment may have some refunds only as a sum. For example, a payment with 2,000 succeeded
- * refunds of 1.00 and one that is being sent has that one refund, and 2,000.00 as {@link Summed}.
+ * <p>To save reading, the books of a {@linkplain #isPlain() plain} payment may have some refunds only as a sum. For
+ * example, a payment with 2,000 succeeded refunds of 1.00 and one that is being sent has that one refund, and 2,000.00
+ * as {@link Summed}.
  */
 public final class PaymentBooks {
 
     /**
-     * A refund, which says what became of an order.
+     * One refund request of the payment, and what became of it.
      *
-     * @param newestShown the id of the payment's newest other refund that its approver was shown, or 0; null if nobody has approved it
+     * @param newestShown the id of the payment's newest other refund that its approver was shown, or 0; null if nobody
+     *     has approved it
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether a send was begun
      * @param turnedAway whether each of its sends is known not to have been carried out; false if there was none
      * @param tookTurn whether it was sent to a provider without keys
      * @param lastUnansweredAt when its latest send began that has got no answer; null if there is none
      * @param refused whether it was refused at acceptance, so that it was never owed
-     * @param endedUnpaid whether it was accepted, and its caller has ever heard that the provider did not pay it
-     * @param booking what its caller heard was paid; null unless it has succeeded
+     * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
+     * @param booking the provider's refund that we reported to its caller; null unless it has succeeded
      * @param batch null unless it is a line of a batch
      */
     public record Refund(
@@ -59,7 +63,7 @@ public final class PaymentBooks {
             boolean paidAnotherWay,
             @Nullable Booking booking,
             @Nullable InBatch batch) {
-        /** When its request reached us: a batch's line with its file. */
+        /** When the refund was requested. For a batch's line that is the upload of the file. */
         Instant askedAt() {
             return batch == null ? acceptedAt : batch.uploadedAt();
         }
@@ -69,7 +73,7 @@ public final class PaymentBooks {
             return batch != null && batch.equals(other.batch());
         }
 
-        /** Whether its caller last heard that the customer has the money. */
+        /** Whether we last told the caller that the customer has the money. */
         public boolean isToldPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
         }
@@ -87,7 +91,7 @@ public final class PaymentBooks {
             return tookTurn && !turnedAway && state.isClosed() && booking == null;
         }
 
-        /** Whether that outflow of it is just what we sent, and its caller never heard that it failed. Any other may be for another debt. */
+        /** Whether the outflow is exactly what we sent for this refund, and the refund never ended unpaid. */
         boolean explains(Outflow outflow, long countedMinor) {
             return !endedUnpaid && wasSentAs(outflow, countedMinor);
         }
@@ -105,7 +109,10 @@ public final class PaymentBooks {
             return other.id() != id && (other.id() > id || byOperator || other.byOperator());
         }
 
-        /** Whether somebody has heard that it is unpaid, and may ask for its debt under a new key. An operator's request that was never sent leaves no debt. */
+        /**
+         * Whether the refund is unpaid, so that somebody may request the same debt under a new key. An operator's
+         * request that was refused or cancelled does not count.
+         */
         boolean mayBeAskedAgain() {
             return (endedUnpaid || refused) && !(byOperator && (refused || state == RefundState.CANCELLED));
         }
@@ -114,13 +121,14 @@ public final class PaymentBooks {
     /** A refund's batch. Its debt was asked for at the upload, which may be days before the refund was accepted. */
     public record InBatch(long id, Instant uploadedAt) {}
 
-    /** The provider's refund that a refund was booked as, and when. */
+    /** The provider's id and amount under which a refund was recorded as paid, and when. */
     public record Booking(String providerRefundId, Money moved, Instant at) {}
 
     /**
-     * What two operators have said about a refund and one of its suspects, which is an outflow or another refund.
+     * Two operators' answer to the question whether an outflow, or another refund, is for the same debt as this refund.
      *
-     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same debt; null if none
+     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same debt;
+     *     null if none
      * @param paid false for "they are two debts"; true for "they are one debt, and that outflow has paid it"
      */
     public record Answer(
@@ -129,7 +137,7 @@ public final class PaymentBooks {
             @Nullable Long otherRefundId,
             boolean paid,
             Instant at) {
-        /** Whether it is about that outflow as it is now. One that has begun to count again is new to the operators. */
+        /** Whether the answer is about this outflow, and was given after the outflow last began to count. */
         boolean knew(Outflow outflow) {
             return Objects.equals(outflowId, outflow.id()) && !at.isBefore(outflow.learntAt());
         }
@@ -142,22 +150,22 @@ public final class PaymentBooks {
     /**
      * The payment's balance.
      *
-     * @param reserved the orders of its open refunds
+     * @param reserved the requested amounts of its open refunds
      * @param refunded the outflows that its succeeded refunds were booked as
-     * @param outside all else that counts
-     * @param reported the part of {@code outside} that only reported outflows cause
-     * @param excess by how much the first three exceed what was captured
+     * @param outside all other money that lowers the balance, such as dashboard refunds and chargebacks
+     * @param reported the part of {@code outside} that is only reported, and not confirmed
+     * @param excess by how much reserved, refunded and outside together exceed the captured amount
      */
     public record Sums(long reserved, long refunded, long outside, long reported, long excess) {}
 
-    /** The refunds that the books have only as a sum: those that wait for their first send, and those that have succeeded. */
+    /** The sums of the refunds that were not loaded: those that await their first send, and the succeeded ones. */
     public record Summed(long reserved, long refunded) {
 
         /** For books that have every refund. */
         public static final Summed NONE = new Summed(0, 0);
     }
 
-    /** Something that a person must decide. {@code facts} changes whenever what it rests on does. */
+    /** A question for operators. Its last field changes with the money behind it, which reopens an accepted case. */
     public record Case(
             CaseReason reason,
             @Nullable Long refundId,
@@ -166,21 +174,23 @@ public final class PaymentBooks {
             String facts) {}
 
     /**
-     * An outflow as people see it.
+     * An outflow with what the desk and the APIs show beside it.
      *
      * @param countedMinor what it takes from the balance unless a reservation covers it; zero if it is reversed
-     * @param operationKey the refund that it pays; null if none
+     * @param operationKey the key of the refund that it pays; null if none
      */
     public record Entry(
             Outflow outflow, long countedMinor, @Nullable String operationKey) {
 
-        /** The outflow's id, by which a resolution names it. */
+        /** The outflow's id, by which an operator's decision names it. */
         public long id() {
             return outflow.id();
         }
     }
 
-    /** Whether a report has put the books in doubt, so that no money may leave until the payment has been read at its provider. */
+    /**
+     * Whether a report contradicts our records, so that no money may leave until the payment is read at its provider.
+     */
     public enum Read {
         NOT_NEEDED,
         AWAITED,
@@ -198,7 +208,7 @@ public final class PaymentBooks {
     private final Map<Long, List<Outflow>> countingByRefund = new HashMap<>();
 
     /**
-     * Each list has the oldest first.
+     * Takes copies. Each list must have its oldest element first.
      *
      * @param firstRefusedAt when a request of the caller was first refused, stored or not; null if none was
      */
@@ -242,7 +252,7 @@ public final class PaymentBooks {
         return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, answers, summed, read);
     }
 
-    /** A copy that has as a sum whatever the payment's stored balance has beyond these refunds. */
+    /** A copy whose {@link Summed} part is the payment's stored balance, less the refunds that these books have. */
     public PaymentBooks completedTo(long reserved, long refunded) {
         Sums own = sums();
         var rest = new Summed(reserved - own.reserved(), refunded - own.refunded());
@@ -278,7 +288,7 @@ public final class PaymentBooks {
         return answers;
     }
 
-    /** When this refund's debt may first have been asked for: with an earlier request that was not paid, or else with this one. */
+    /** When this refund's debt may first have been requested: by it, or by an earlier refused or unpaid request. */
     Instant firstAsked(Refund refund) {
         return Stream.concat(
                         Stream.ofNullable(firstRefusedAt),
@@ -288,23 +298,26 @@ public final class PaymentBooks {
                 .reduce(refund.askedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
-    /** Whether two operators have answered "both are owed" about this refund and the suspect that {@code about} selects. */
+    /** Whether two operators have said that this refund is owed in addition to the money that {@code about} selects. */
     boolean isAlsoOwed(Refund refund, Predicate<Answer> about) {
         return answers.stream()
                 .anyMatch(answer -> !answer.paid() && answer.refundId() == refund.id() && about.test(answer));
     }
 
-    /** Null if the refund is summed, or of another payment. */
+    /** The refund with this row id; null if it is only part of {@link Summed}, or of another payment. */
     public @Nullable Refund find(long id) {
         return refunds.get(id);
     }
 
-    /** The outflows that pay this refund and count. */
+    /** The outflows that belong to this refund and are not reversed. */
     public List<Outflow> paying(Refund refund) {
         return List.copyOf(countingByRefund.getOrDefault(refund.id(), List.of()));
     }
 
-    /** No exchange rate is known, so a foreign or unknown amount counts as the order that it pays, or else as the whole payment. */
+    /**
+     * The amount by which the outflow lowers the balance. If its amount is unknown or in another currency, that is the
+     * amount of the refund that it pays, or else the whole payment.
+     */
     public long counted(Outflow outflow) {
         if (hasKnownAmount(outflow)) {
             return Objects.requireNonNull(outflow.amount()).minor();
@@ -317,7 +330,9 @@ public final class PaymentBooks {
         return outflow.amount() != null && outflow.amount().currency().equals(captured.currency());
     }
 
-    /** Whether it is the only outflow of its refund, and nobody has a reason to pay that debt again. */
+    /**
+     * Whether the outflow is just our own send: its refund's only one, and not for a debt that may be asked for again.
+     */
     private boolean isPlain(Outflow outflow) {
         Refund refund = refunds.get(outflow.pays());
         return refund != null
@@ -327,7 +342,10 @@ public final class PaymentBooks {
                 && paying(refund).size() == 1;
     }
 
-    /** Whether an operator may have asked for the debt of an unpaid request, before or after that one, for which the caller may ask again too. */
+    /**
+     * Whether it is an operator's refund on a payment with an unpaid request. The operator may have meant to replace
+     * that request, which the caller may repeat too.
+     */
     boolean mayReplaceAnother(Refund refund) {
         return refund.byOperator()
                 && (firstRefusedAt != null
@@ -351,7 +369,7 @@ public final class PaymentBooks {
         return refund != null && refund.byOperator();
     }
 
-    /** Whether one of our refunds accounts for it, so that callers need not hear of it by itself. */
+    /** Whether one of our refunds already represents the outflow, so that it is not listed separately for callers. */
     public boolean isAccountedFor(Outflow outflow) {
         Refund refund = refunds.get(outflow.pays());
         return refund != null
@@ -373,7 +391,7 @@ public final class PaymentBooks {
                 outflow, outflow.counts() ? counted(outflow) : 0, refund == null ? null : refund.operationKey());
     }
 
-    /** A refund takes the sum of its outflows from the balance, and while it is open at least its order. */
+    /** The payment's balance. A refund takes the sum of its outflows, and at least its own amount while it is open. */
     public Sums sums() {
         long reserved = openRefunds().mapToLong(Refund::amountMinor).sum();
         long refunded = sum(outflow -> outflow.isConfirmed() && isBooked(outflow));
@@ -387,8 +405,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether only the caller's own refunds have taken money, each as it was sent and with the provider's proof, and nothing needs a
-     * person. No rule compares one refund of such a payment with another.
+     * Whether the payment is the ordinary case: only the caller's own refunds have taken money, each as it was sent and
+     * confirmed by the provider, and no case is open. Its refunds need not be compared with each other.
      */
     public boolean isPlain() {
         return read == Read.NOT_NEEDED
@@ -404,12 +422,14 @@ public final class PaymentBooks {
                 && cases().isEmpty();
     }
 
-    /** Whether nobody has asked for a refund of the payment here. Needs books with all refunds. */
+    /**
+     * Whether the payment has no refund but those that the caller declared as earlier ones. Needs all refunds loaded.
+     */
     public boolean hasOnlyHistory() {
         return firstRefusedAt == null && refunds.values().stream().allMatch(this::isHistory);
     }
 
-    /** Whether a send of any refund was begun. Needs books with all refunds. */
+    /** Whether we have begun to send any refund of the payment. Needs all refunds loaded. */
     public boolean hasSent() {
         return refunds.values().stream().anyMatch(refund -> refund.sent() && !isHistory(refund));
     }
@@ -418,14 +438,14 @@ public final class PaymentBooks {
         return paying(refund).stream().anyMatch(Outflow::isHistory);
     }
 
-    /** What the open refunds reserve that were never sent. Needs books with all refunds. */
+    /** The amount that is reserved by open refunds which were never sent. Needs all refunds loaded. */
     public long unsent() {
         return openRefunds().filter(refund -> !refund.sent())
                 .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
                 .sum();
     }
 
-    /** Whether a request was refused or has ended unpaid, or money was reported outside, even if it came back. */
+    /** Whether a request was refused or ended unpaid, or any outflow, even a reversed one, belongs to no refund. */
     public boolean hasHadTrouble() {
         return firstRefusedAt != null
                 || refunds.values().stream().anyMatch(refund -> refund.endedUnpaid() || refund.refused())
@@ -455,7 +475,10 @@ public final class PaymentBooks {
                 .anyMatch(shownIfBegunBy::isBefore);
     }
 
-    /** A mere hint about an open refund is left out, because a webhook often overtakes the reply to our send. */
+    /**
+     * Whether a confirmed or booked outflow lacks the provider's proof, or a report contradicts it. An outflow that is
+     * only reported is left out, because a webhook often overtakes the reply to our send.
+     */
     private boolean lacksProof(Outflow outflow) {
         OutflowStatus status = outflow.status();
         return (outflow.isConfirmed() || isBooked(outflow)) && (status.isInDoubt() || status.proven() == null);
@@ -465,7 +488,8 @@ public final class PaymentBooks {
         return sum(which) + openRefunds().mapToLong(refund -> remainingReservation(refund, which)).sum();
     }
 
-    // Money that was paid outside frees no reservation, because our own send may have been executed too.
+    // The part of the refund's amount that its own outflows do not cover. Money that was paid outside and assigned to
+    // the refund frees no reservation, because our own send may have been executed too.
     private long remainingReservation(Refund refund, Predicate<Outflow> which) {
         return Math.max(
                 0,
@@ -476,7 +500,10 @@ public final class PaymentBooks {
                                 .reduce(0, Outflow::plus));
     }
 
-    /** What the provider has proven as refunded. Hints, refunds in doubt, open sends and operators' bookings are left out: a false one would hide another. */
+    /**
+     * The sum of the refunds that the provider has confirmed and that no report contradicts. It is compared with the
+     * provider's total, where an unconfirmed refund that is false could hide a real one of the same amount.
+     */
     public long refundedAtProvider() {
         return summed.refunded()
                 + sum(outflow -> outflow.kind() == Kind.REFUND
@@ -520,8 +547,8 @@ public final class PaymentBooks {
     }
 
     /**
-     * The outflows that must be confirmed or refuted before more money leaves. They include a failed refund that may have been
-     * paid after all, a succeeded refund that may have come back, and a loss that may have grown.
+     * The outflows that a look-up must confirm or refute before more money may leave. They include a failed refund that
+     * may have been paid after all, a succeeded refund that may have come back, and a chargeback that may have grown.
      */
     public List<Outflow> awaited() {
         return Stream.concat(
@@ -538,29 +565,34 @@ public final class PaymentBooks {
         return new Suspects(this, refund);
     }
 
-    /** All that a person must decide, except refunds in review. */
+    /** The payment's cases: all that operators must decide about it, except for refunds in manual review. */
     public List<Case> cases() {
         return new CaseRules(this).cases();
     }
 
-    /** How the confirmed outflows of a closed refund differ from what its caller heard; null if they do not, or it is open. */
+    /**
+     * How a closed refund's confirmed outflows differ from what we told its caller; null if they agree, or it is open.
+     */
     public @Nullable CaseReason difference(Refund refund) {
         return new CaseRules(this).difference(refund);
     }
 
-    /** By how much the caller has heard more than the refund's confirmed outflows have paid, with the confirmed {@code others}; at least 0. */
+    /**
+     * How much of the amount that we reported as paid is not covered by the refund's confirmed outflows and the
+     * confirmed ones among {@code others}; at least 0.
+     */
     public long shortfall(Refund refund, List<Outflow> others) {
         return new CaseRules(this).shortfall(refund, others);
     }
 
-    /** Those that count and are not plain, would cease to be if a request were refused, or rest on operators. */
+    /** The outflows whose change reopens an accepted case: all that count, except the caller's own untouched sends. */
     Stream<Outflow> unusual() {
         return outflows.stream()
                 .filter(outflow ->
                         outflow.counts() && (!isPlain(outflow) || isByOperator(outflow) || outflow.watched()));
     }
 
-    /** The outflows that count and are not plain. */
+    /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */
     public Stream<Outflow> irregular() {
         return outflows.stream().filter(outflow -> outflow.counts() && !isPlain(outflow));
     }

@@ -12,13 +12,14 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Compares the payouts of one payment in pairs. Any two may have paid the same debt, unless {@link #areTwoDebts} has a reason why not.
- * So a story that nobody has thought of ends in a case. The reasons are listed under "Paid twice" in docs/explanation/outflows.md. Pure.
+ * Finds the pairs of a payment's payouts that may have paid the customer twice for the same debt. Any two are such a
+ * pair, unless {@link #areTwoDebts} has a reason against it, so an unforeseen situation reaches an operator. The
+ * reasons are listed under "Paid twice" in docs/explanation/outflows.md. Pure.
  */
 record Payouts(PaymentBooks books) {
 
     /**
-     * A confirmed outflow, with what it is said to be for.
+     * A confirmed outflow, with the refunds that it is said to have paid.
      *
      * @param refunds the refund that it pays, and those that operators have closed with it; the oldest first
      */
@@ -27,7 +28,10 @@ record Payouts(PaymentBooks books) {
     /** A payout that is not our own send, and the payouts whose debt it may have paid again; at least one. */
     record Repeat(Outflow outflow, List<Payout> of) {}
 
-    /** Each pair appears once: under the payout that less is known about, or else under the newer one. */
+    /**
+     * The possible double payments. Each pair appears once: under the payout that is not our send, or else the one that
+     * belongs to no refund, or else the newer one.
+     */
     List<Repeat> repeats(List<Payout> payouts) {
         List<Payout> ordered = payouts.stream()
                 .sorted(Comparator.comparing((Payout payout) -> !isOurSend(payout))
@@ -37,9 +41,9 @@ record Payouts(PaymentBooks books) {
         List<Repeat> repeats = new ArrayList<>();
         for (int i = 0; i < ordered.size(); i++) {
             Payout payout = ordered.get(i);
-            // Two sends of ours are two debts, because the rules of a send have judged each.
+            // Two sends of ours are two debts, because SendRules has looked for other money before each of them left.
             if (!isOurSend(payout)) {
-                // Two payouts for one refund are a case of that refund.
+                // CaseRules reports two payouts for one refund as a case of that refund, so they are skipped here.
                 List<Payout> of = ordered.subList(0, i).stream()
                         .filter(other -> Collections.disjoint(payout.refunds(), other.refunds()))
                         .filter(other -> !areTwoDebts(payout, other))
@@ -67,7 +71,7 @@ record Payouts(PaymentBooks books) {
                 && !books.hasUnpaidRequest();
     }
 
-    /** Whether a refund was booked as it, as ordered, and its caller never heard that it was unpaid. */
+    /** Whether we sent the payout for a refund, with the requested amount, and that refund never ended unpaid. */
     private boolean isOurSend(Payout payout) {
         Outflow outflow = payout.outflow();
         return books.isBooked(outflow) && refundOf(payout).explains(outflow, books.counted(outflow));
@@ -77,7 +81,7 @@ record Payouts(PaymentBooks books) {
         return books.refund(Objects.requireNonNull(payout.outflow().pays()));
     }
 
-    /** Whether two operators have answered "both are owed" about the other payout, or about all that it is for. */
+    /** Whether two operators have said that this payout's refunds are owed in addition to the other payout. */
     private boolean wasAnsweredBothOwed(Payout payout, Payout other) {
         return isOnlyFor(
                 payout,
@@ -85,7 +89,9 @@ record Payouts(PaymentBooks books) {
                         || isOnlyFor(other, its -> books.isAlsoOwed(refund, answer -> answer.names(its))));
     }
 
-    /** Whether all of its money is for refunds that pass the test. What exceeds their orders may be for any debt. */
+    /**
+     * Whether all the payout's money is for refunds that pass the test. Money beyond their amounts may be for anything.
+     */
     private boolean isOnlyFor(Payout payout, Predicate<Refund> test) {
         List<Refund> refunds = isOurSend(payout) ? List.of(refundOf(payout)) : payout.refunds();
         return !refunds.isEmpty()
@@ -94,12 +100,15 @@ record Payouts(PaymentBooks books) {
                 && refunds.stream().allMatch(test);
     }
 
-    /** Whether the rules of that send have seen it, and knew which refunds the two would be used for. */
+    /**
+     * Whether the payout is older than any request for the debt of our send, so that the requester could know of it.
+     */
     private boolean wasKnownToSend(Payout payout, Payout send) {
         Refund sent = refundOf(send);
         Instant firstAsked = books.firstAsked(sent);
         Outflow outflow = payout.outflow();
-        // Money that we heard of only later counts as known if it was old, and would not have stopped that send.
+        // A payout that we heard of late counts as known if the provider dates it earlier, and it would not have
+        // stopped our send.
         boolean isKnown = outflow.learntAt().isBefore(firstAsked)
                 || (outflow.predates(firstAsked)
                         && !books.suspects(sent).ofSend().contains(outflow));
@@ -110,7 +119,7 @@ record Payouts(PaymentBooks books) {
                         .allMatch(booking -> booking != null && booking.at().isBefore(sent.acceptedAt()));
     }
 
-    /** Whether it left when the customer had the money of our send, so that whoever paid it could see that. */
+    /** Whether the payout was made after our send had succeeded, so that whoever made it could see our refund. */
     private boolean followsArrival(Payout payout, Payout send) {
         Outflow outflow = payout.outflow();
         return send.outflow().status().proven() == ReportedRefund.Status.SUCCEEDED
@@ -119,11 +128,15 @@ record Payouts(PaymentBooks books) {
                 && !outflow.leftBefore(Objects.requireNonNull(send.outflow().confirmedAt()));
     }
 
-    /** Dates alone prove nothing: a dispute takes weeks, a transfer may be recorded late, and our send may have been pending again unseen. */
+    /**
+     * Whether a payout that followed our send looks deliberate: a dashboard refund of another amount, or a transfer for
+     * another request. Being later is not enough, because a dispute takes weeks, a transfer may be recorded late, and
+     * our send may have been pending again unnoticed.
+     */
     private boolean isForAnotherDebt(Payout payout, Payout send) {
         Refund sent = refundOf(send);
         Outflow outflow = payout.outflow();
-        // Support may have heard of a failure, but not of the retry.
+        // Support may know that an earlier request failed, but not that our send has made up for it, and so pay again.
         boolean mayLookUnpaid =
                 send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceAnother(sent);
         boolean isDeliberate = outflow.kind() == Kind.REFUND

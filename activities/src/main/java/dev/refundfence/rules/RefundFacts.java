@@ -16,14 +16,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of a refund, as {@link RefundPolicy} needs it. All times are database time.
+ * The claims and provider calls of one refund, as {@link RefundPolicy} needs them. An <em>open send</em> is one that
+ * may have reached the provider. All times are database time.
  *
  * @param action what the current claim is for
  * @param firstSentAt when the first send under the present provider key began; null if none has
- * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
- * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
- * @param trust what the database may have lost about it
- * @param lockedUntil the end of the provider's latest lock-out; null if it never had one
+ * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already
+ *     recorded
+ * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null
+ *     if never
+ * @param trust what a database failover may have lost about the refund
+ * @param lockedUntil when the provider's latest lock-out of our account ends; null if it never had one
  * @param waitBefore the refund's wait before the current claim; null if it had none
  */
 public record RefundFacts(
@@ -35,7 +38,6 @@ public record RefundFacts(
         @Nullable Instant lockedUntil,
         @Nullable Wait waitBefore) {
 
-    /** Takes a copy. */
     public RefundFacts {
         calls = List.copyOf(calls);
     }
@@ -45,7 +47,7 @@ public record RefundFacts(
         return trust.doubt();
     }
 
-    /** The refund's wait, with the current claim; null if it has none. */
+    /** Why and since when the refund's calls do not reach the provider, the current claim included; null if they do. */
     public @Nullable Wait waiting() {
         return calls.isEmpty()
                 ? waitBefore
@@ -61,7 +63,7 @@ public record RefundFacts(
                 .toList();
     }
 
-    /** Whether a send was declined, and since then no read has shown a cause and no person has been asked. */
+    /** Whether a send was declined, and since then no read of the payment has shown a cause or led to a review. */
     public boolean isRefusalUnexplained() {
         List<Call> since = latestCallsWhile(call -> !call.isDeclined());
         return since.size() < calls.size()
@@ -84,12 +86,12 @@ public record RefundFacts(
         return calls.stream().filter(Call::isUndeclinedSend).toList();
     }
 
-    /** When the latest send began or may have begun, whatever its outcome; empty if none has. */
+    /** When the latest send began, counting one that the database may have lost; empty if there is none. */
     public Optional<Instant> lastSendBegunAt() {
         return latestStartIncludingLost(begunSends());
     }
 
-    /** When the latest send began or may have begun that has got no answer; empty if there is none. */
+    /** When the latest send without an answer began, counting one that the database may have lost; empty if none. */
     public Optional<Instant> lastUnansweredSendAt() {
         return latestStartIncludingLost(
                 openSends().stream().filter(send -> send.outcome() == null || Call.UNKNOWN.equals(send.outcome())));
@@ -100,7 +102,7 @@ public record RefundFacts(
                 .max(Comparator.naturalOrder());
     }
 
-    /** From when a look-up shows every send that has arrived, and every lost one. */
+    /** The time from which a look-up shows every send that has arrived, and every send that the database has lost. */
     public Instant visibleFrom(ProviderContract contract) {
         Instant recorded =
                 lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
@@ -118,7 +120,10 @@ public record RefundFacts(
         return !calls.isEmpty() && calls.getLast().stopReason() == StopReason.NO_LOOK_UP;
     }
 
-    /** Whether a send got no answer, and no look-up has begun since that send can have arrived. {@code arrivesBy} takes its start. */
+    /**
+     * Whether a send got no answer, and no look-up has begun since the latest time at which it can have arrived.
+     * {@code arrivesBy} computes that time from the send's start.
+     */
     public boolean lacksLookUp(UnaryOperator<Instant> arrivesBy) {
         return lastUnansweredSendAt()
                 .map(arrivesBy)
@@ -174,12 +179,18 @@ public record RefundFacts(
         return hasDeclinedSend() && undeclinedSends().isEmpty();
     }
 
-    /** Whether a send may have moved money (guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md). */
+    /**
+     * Whether a send may have moved money. A declined send counts too if the provider stores refusals under the key.
+     * See the guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
+     */
     public boolean hasSendInDoubt(ProviderContract contract) {
         return !(contract.key().resend().storesRefusals() ? openSends() : undeclinedSends()).isEmpty();
     }
 
-    /** Whether a success may be the provider's stored reply to an earlier send, and so older than the refund's failure. */
+    /**
+     * Whether a reported success may be outdated: the provider may have replayed its stored reply to an earlier send,
+     * although the refund has failed since.
+     */
     public boolean maySuccessBeReplayed() {
         return undeclinedSends().size() > 1 && !calls.getLast().isLookUp(Call.SUCCEEDED);
     }
@@ -197,8 +208,9 @@ public record RefundFacts(
     }
 
     /**
-     * The time of the first send, or of the first claim if no send has begun. A refusal may be weeks old, so after one the first send
-     * counts that was not declined, if there is any. Claims from before a loss of commits do not count.
+     * When the refund's time limits start: at its first send, or at its first claim if nothing was sent. After a
+     * declined send, which may be weeks old, they start at the first send that was not declined, if there is one.
+     * Claims from before a database failover do not count.
      */
     public Optional<Instant> underWaySince() {
         return undeclinedSends().stream()
@@ -213,9 +225,9 @@ public record RefundFacts(
     }
 
     /**
-     * Since when the outcome is unknown. If only a lost send could have paid, that is the first of the latest look-ups that got no answer.
-     * For example, a refund has waited three days for a dispute to end when commits are lost. One look-up that times out then starts a
-     * whole day of retries.
+     * Since when the outcome is unknown. If only a send that the database has lost could have paid, that is the start
+     * of the latest series of unanswered look-ups. For example, a refund has waited three days for a dispute to end
+     * when commits are lost. One look-up that times out then starts a whole day of retries.
      */
     Optional<Instant> unknownSince() {
         return doubt() == null || !openSends().isEmpty()
@@ -286,12 +298,10 @@ public record RefundFacts(
             return calledAt == null || NOT_SENT.equals(outcome);
         }
 
-        /** Whether the provider declined this call. */
         public boolean isDeclined() {
             return DECLINED.equals(outcome);
         }
 
-        /** Whether this is a look-up with this outcome. */
         private boolean isLookUp(String word) {
             return kind == NextAction.RECONCILE && word.equals(outcome);
         }

@@ -25,15 +25,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what happens to an open refund after a call. It is a pure function that runs under the row lock, in the transaction
- * that writes its decision. A case that it cannot decide goes to review, never to {@code fail} or another send.
+ * Decides what happens to an open refund after a call. It is a pure function that runs under the row lock, in the
+ * transaction that writes its decision. What it cannot decide goes to manual review, never to {@code fail} or another
+ * send.
  *
- * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has passed since
- * the first send: one day for the shipped providers. {@code docs/reference/refund-policy.md} lists every rule.
+ * <p>An unknown outcome is looked up with {@link Backoff} until {@link ProviderContract.TimeLimits#unknownFor} has
+ * passed since the first send: one day for the shipped providers. {@code docs/reference/refund-policy.md} lists every
+ * rule.
  */
 public final class RefundPolicy {
 
-    /** Providers capture once a day, so this covers a weekend. */
+    /** How long a refund waits for its payment's capture. Providers capture once a day, and this covers a weekend. */
     private static final Duration CAPTURE_WITHIN = Duration.ofDays(3);
 
     private final RefundFacts facts;
@@ -61,13 +63,15 @@ public final class RefundPolicy {
         return decision instanceof Review review ? policy.afterLastLookUp(review) : decision;
     }
 
-    /** Whether the look-ups have ruled out a lost send, and nothing else about the refund can have been lost. */
+    /**
+     * After a database failover: whether look-ups have ruled out a lost send, and no cancel or decision can be lost.
+     */
     public static boolean endsDoubt(RefundFacts facts, ProviderContract contract) {
         Doubt doubt = facts.doubt();
         return doubt != null && !doubt.mayBeUnwanted() && new AbsenceCheck(facts, contract).isConfirmed();
     }
 
-    /** Whether the provider has been asked about a lost send as far as it can be. */
+    /** After a database failover: whether further look-ups could tell nothing more about a send that may be lost. */
     public static boolean hasAskedEnough(RefundFacts facts, ProviderContract contract) {
         return !contract.lookup().findsWithoutId()
                 || new AbsenceCheck(facts, contract).isConfirmed()
@@ -91,7 +95,7 @@ public final class RefundPolicy {
                                 ReviewReason.DIFFERENCE_UNCLEAR,
                                 "the payment's total does not tell whether our send was paid")
                         : review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
-            // Money moved or will move, but not as ordered: an operator must decide what to book.
+            // Money moved or will move, but not as requested: an operator must decide what to book.
             case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as ordered: " + mismatch.what());
         };
     }
@@ -100,7 +104,8 @@ public final class RefundPolicy {
         String text = "pending at the provider: " + pending.reason()
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Why why = new Why(text, pending.providerRefundId());
-        // A pending refund has its own time limit. One that waits for a top-up is in the operators' list already.
+        // A pending refund has its own time limit. None applies while it waits for a top-up of the merchant's balance,
+        // because operators are already shown those refunds.
         if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Review(ReviewReason.PENDING_TOO_LONG, why);
         }
@@ -172,9 +177,9 @@ public final class RefundPolicy {
                     contract.lookup().visibilityDelay(),
                     Why.because(text + "; the payment is read again"));
         }
-        // The provider replayed its old refusal without evaluating the request, and the cause may have ended since.
-        // The next claim replaces the key (KeyRenewal). This applies only to a resend: a key's first send cannot have
-        // got a replay, and must not start an endless series of keys.
+        // The provider replayed its old refusal without evaluating the request, and the cause may have ended since. The
+        // next claim replaces the key (KeyRenewal). This applies only to a resend: the first send under a key cannot
+        // get a replayed reply, and must not start an endless series of new keys.
         if (declined.replayed()
                 && facts.openSends().size() > 1
                 && facts.action() == NextAction.SEND
@@ -187,7 +192,10 @@ public final class RefundPolicy {
         return review(reason, text + "; our request paid nothing");
     }
 
-    /** For an outcome that says "not paid" while commits may be lost; null if it can be taken at its word. */
+    /**
+     * After a database failover, "not paid" may overlook a send that the database has lost. Returns a further look-up
+     * or a review in that case; null if the outcome can be trusted.
+     */
     private @Nullable Decision decideAfterLostCommits(String text) {
         Doubt doubt = facts.doubt();
         if (doubt == null || endsDoubt(facts, contract)) {
@@ -198,7 +206,8 @@ public final class RefundPolicy {
                     ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
         }
         String why = text + "; a send that the database has lost may not show yet";
-        // An old decline hides that the look-ups get no answer.
+        // The combined outcome may be an old decline while every look-up fails, so time the failing look-ups
+        // themselves.
         Optional<Instant> askingSince = facts.trailingInconclusive().stream()
                 .map(RefundFacts.Call::claimedAt)
                 .filter(doubt.visibleFrom(contract)::isBefore)
@@ -252,16 +261,17 @@ public final class RefundPolicy {
         StopReason reason = notSent.reason();
         Wait before = facts.waiting();
         Wait wait = before == null ? new Wait(reason, now) : before.after(reason, now);
-        // If a lesser fault hides whether the wait's cause is still there, that fault is retried first.
+        // Example: a refund waits for a capture, and at the limit the provider is unreachable. The capture may have
+        // come meanwhile, so the outage gets its own time for retries.
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
-        // One decision closes a webhook gap for all refunds, so no refund goes to review for it.
+        // Operators accept lost webhooks once for all refunds, so no single refund goes to review for them.
         if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).plus(grace).isPositive() && !isFirstStopForNewCause(reason, wait)) {
             return giveUp(wait, why);
         }
         int tries = facts.stoppedCalls().size();
         Duration pause = switch (reason) {
-            // The next claim is held until the turn is free or the gap is closed, or refused during the lock-out.
+            // No backoff is needed: the next claim is itself held or refused for as long as one of these causes lasts.
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().waitForBatch(now, contract.longestCall());
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
@@ -273,8 +283,9 @@ public final class RefundPolicy {
     }
 
     /**
-     * Whether this is the first stop after the limit, and has another cause than the stops before it. For example, a refund waits a whole
-     * day for a report to be refuted, and its send then gets one 429. That send is tried once more.
+     * Whether the wait's time limit has passed, but this is the first stopped call since, and it has a new cause. For
+     * example, a refund waits a whole day for a false webhook to be refuted, and its send then gets one 429. That send
+     * is tried once more instead of going to review.
      */
     private boolean isFirstStopForNewCause(StopReason reason, Wait wait) {
         Wait before = facts.waitBefore();
@@ -288,7 +299,8 @@ public final class RefundPolicy {
                 .count();
     }
 
-    // The limit begins anew at the latest pause or resume, because nothing is sent during a pause.
+    // The time until the wait's limit. The limit restarts at the latest pause or resume, because nothing is sent during
+    // a pause.
     private Duration timeLeft(Wait wait) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
         boolean isLongWait = SendRules.consequence(wait.cause()).effect() == SendRules.Effect.WAIT;
@@ -300,7 +312,7 @@ public final class RefundPolicy {
         return Duration.between(now, deadline(limit, since));
     }
 
-    // This call was not made, but an earlier send may have been executed.
+    // The current call was not made. But if an earlier send may have been executed, the review must say so.
     private Decision giveUp(Wait wait, Why why) {
         return new Review(
                 facts.undeclinedSends().isEmpty()
@@ -314,7 +326,7 @@ public final class RefundPolicy {
         boolean maySend = facts.openSends().isEmpty()
                 || isResendAllowedNow()
                 || (facts.everySendWasDeclined() && !contract.key().resend().storesRefusals());
-        // While a resend is stopped, the first send may have arrived after all.
+        // While a resend is stopped, the first send may have arrived after all, so look that up once it is due.
         Duration untilLookUp = untilLastLookUp();
         return maySend && (untilLookUp == null || untilLookUp.isPositive()) ? facts.action() : NextAction.RECONCILE;
     }
@@ -345,7 +357,8 @@ public final class RefundPolicy {
                     ? again
                     : review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        // Where nothing else can ask, the resend does: it gets the first reply, or makes the one refund.
+        // If no look-up can find the refund, a resend under the same key asks instead: it gets the provider's stored
+        // reply, or makes the one refund.
         return !contract.lookup().findsWithoutId() && isResendAllowedNow()
                 ? resend(text)
                 : reconcile(lookUpBackoff(), text);
@@ -376,12 +389,12 @@ public final class RefundPolicy {
     }
 
     /**
-     * Operators cannot end a refund while its unanswered send may still arrive, and would then have to ask for a look-up. So a review
-     * opens only after that look-up, which books the refund if the send has arrived after all.
+     * Puts a review off until an unanswered send can no longer arrive, and has been looked up once more. Operators
+     * could not end the refund any earlier, and that look-up books the refund if the send has arrived after all.
      */
     private Decision afterLastLookUp(Review review) {
         Duration wait = untilLastLookUp();
-        // A look-up that cannot begin must not put the review off for ever.
+        // One try is enough, so that a look-up which is stopped again and again cannot put the review off for ever.
         boolean hasTried = facts.action() == NextAction.RECONCILE
                 && wait != null
                 && !facts.calls().getLast().claimedAt().isBefore(now.plus(wait));
@@ -392,7 +405,7 @@ public final class RefundPolicy {
                         review.why().text() + "; a send got no answer, so it is looked up once more");
     }
 
-    /** The time until a look-up can rule out that an unanswered send arrives late; null if one has, or none is needed or possible. */
+    /** The time until an unanswered send can no longer arrive; null if no look-up after that is needed or possible. */
     private @Nullable Duration untilLastLookUp() {
         boolean isNeeded =
                 facts.doubt() == null && contract.lookup().findsWithoutId() && facts.lacksLookUp(this::arrivesBy);
@@ -401,7 +414,7 @@ public final class RefundPolicy {
                 : null;
     }
 
-    /** For a refund without an open send. The current fence keeps older claims from beginning one. */
+    /** Sends a refund of which no send can have reached the provider. The fence keeps older claims from sending. */
     private Decision sendNow() {
         String text = "no send can have reached the provider";
         // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
@@ -415,7 +428,7 @@ public final class RefundPolicy {
         return new Reschedule(NextAction.SEND, wait, Why.because(text));
     }
 
-    /** For a refund that was sent, and is confirmed absent or cannot be looked up. */
+    /** Sends again under the same key, because the first send is confirmed absent or cannot be looked up. */
     private Decision resend(String text) {
         // Each resend restarts the look-ups, so this cycle needs its own end: the first resend after unknownFor is the
         // last.
@@ -428,13 +441,13 @@ public final class RefundPolicy {
         // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
         // reply.
         Duration wait = facts.undeclinedSends().size() == 1 ? Backoff.FIRST : Backoff.asLongAgain(sinceFirstSend());
-        // If begin-call would refuse the resend as too late, go to review now.
+        // If the key would be too old by the time of the resend, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Why.because(text + "; the same key may be sent again"))
                 : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
-    /** Whether the contract allows a resend now. Begin-call checks the key's age again. */
+    /** Whether the provider still remembers the key, so that a resend is safe. Checked again just before the send. */
     private boolean isResendAllowedNow() {
         return facts.firstSentAt() != null && sinceFirstSend().compareTo(contract.resendWindow()) < 0;
     }
@@ -455,7 +468,7 @@ public final class RefundPolicy {
                 .isPresent();
     }
 
-    /** Negative once no send is in flight. At exactly zero the request may still execute. */
+    /** For how long the latest send may still arrive. Negative once it cannot; at exactly zero it still can. */
     private Duration remainingInFlight() {
         return facts.lastSendBegunAt()
                 .map(begun -> Duration.between(now, arrivesBy(begun)))
@@ -479,7 +492,10 @@ public final class RefundPolicy {
         return since.filter(start -> !at.isBefore(deadline(limit, start))).isPresent();
     }
 
-    /** A limit does not end during a lock-out or in the hour of calls after it. That adds at most {@code pending-for}. */
+    /**
+     * When a time limit ends. It is extended, by at most {@code pending-for}, so that it ends neither while the
+     * provider has locked our account out nor in the hour after that.
+     */
     private Instant deadline(Duration limit, Instant start) {
         Instant usual = start.plus(limit);
         Instant lockedUntil = facts.lockedUntil();
@@ -498,7 +514,7 @@ public final class RefundPolicy {
 
     private Duration backoff(int tries) {
         Duration usual = Backoff.after(tries);
-        // Providers without keys lock an account out that asks often.
+        // Providers without keys lock out an account that calls too often, so they are polled more slowly.
         return contract.goesByDifference()
                 ? Backoff.longer(usual, contract.timeLimits().pollAfter(Math.max(0, tries - 1)))
                 : usual;

@@ -21,7 +21,7 @@ public final class RefundTransitions {
      * One allowed change.
      *
      * @param from the state before; null for a refund that was not stored yet
-     * @param cause why
+     * @param cause what triggers the change
      * @param to the state after
      * @param event the type of the outgoing event; null for none
      */
@@ -54,7 +54,8 @@ public final class RefundTransitions {
             new Row(MANUAL_REVIEW, Cause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY),
             new Row(MANUAL_REVIEW, Cause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
             new Row(SUCCEEDED, Cause.RETURNED, RETURNED, "refund.returned"),
-            // Operators tell the caller what the outflows of a closed refund say.
+            // Operators correct a closed refund whose money differs from what its caller was told. The caller gets a
+            // new event.
             new Row(SUCCEEDED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(FAILED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(RETURNED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
@@ -68,7 +69,6 @@ public final class RefundTransitions {
             new Row(FAILED, Cause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
             new Row(RETURNED, Cause.ALREADY_PAID, RETURNED, PAID_ANOTHER_WAY));
 
-    /** The table's key. */
     private record Key(@Nullable RefundState from, Cause cause) {}
 
     // The collector refuses two rows for the same state and cause.

@@ -9,7 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that {@link SendRules} decide on, as begin-call has read it under the payment's lock. Immutable. Times are the database's.
+ * The input of {@link SendRules}, read under the payment's lock just before a provider call. Immutable. Times are the
+ * database's.
  *
  * @param contract null if this process is not configured for the refund's provider and account
  * @param pause why sends to the provider, or those of the refund's batch, are paused; null if they are not
@@ -24,21 +25,23 @@ public record SendFacts(
         Payment payment) {
 
     /**
-     * The claim that wants to call.
+     * The claim under which the worker wants to call the provider.
      *
      * @param beginBy the latest time at which its first request may begin
-     * @param hasUnreadEvidence whether evidence has come that no decision has evaluated; for a look-up only a proof counts
+     * @param hasUnreadEvidence whether the provider has reported something that no decision has evaluated yet; a
+     *     look-up is stopped only by a report that needs no confirmation
      */
     public record Claim(
             NextAction kind, Instant claimedAt, Instant beginBy, Instant leaseUntil, boolean hasUnreadEvidence) {}
 
     /**
-     * The refund.
+     * The refund that is to be sent or looked up.
      *
      * @param lacksApproval whether it needs an approval and has none
      * @param neededAPerson whether it needed an approval, has been in review, or was in doubt after a failover
-     * @param overruled the reasons of its reviews that operators have answered with a send
-     * @param justDeclined whether its last send was declined for an unclear reason, and nothing has explained that since
+     * @param overruled the reasons for which it was in review, and despite which operators have had it sent
+     * @param justDeclined whether its last send was declined for an unclear reason, and nothing has explained that
+     *     since
      */
     public record Refund(
             long id,
@@ -49,7 +52,6 @@ public record SendFacts(
             Set<StopReason> overruled,
             boolean justDeclined) {
 
-        /** Takes a copy. */
         public Refund {
             overruled = Set.copyOf(overruled);
         }
@@ -58,17 +60,18 @@ public record SendFacts(
     /**
      * The refund's payment.
      *
-     * @param unplaced the reported refunds of the account that name no payment, and may be of this one
-     * @param read what the provider has just shown; {@link PaymentRead#NONE} if it was not asked, or the payment has changed since
+     * @param unplaced whether the provider has reported refunds without naming their payment, which may be this one
+     * @param read what the provider has just shown; {@link PaymentRead#NONE} if it was not asked, or the payment has
+     *     changed since
      */
     public record Payment(PaymentBooks books, boolean disputed, Unplaced unplaced, PaymentRead read) {}
 
-    /** Whether a refund that was reported without its payment may have paid the debt. */
+    /** Whether the provider has reported a refund without naming its payment, so that it may be of this payment. */
     public enum Unplaced {
         NONE,
-        /** Yes, and the payment's list of refunds would show it. */
+        /** There is such a refund, and a read of this payment would list it if it belongs here. */
         LISTED,
-        /** Yes, and only its own look-up can tell. */
+        /** There is such a refund, and the send must wait until a look-up of that refund names its payment. */
         AWAITED
     }
 }

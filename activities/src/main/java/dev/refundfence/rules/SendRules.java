@@ -52,22 +52,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers "why was this refund not sent?". {@link #TABLE} has every stop in the order of checking, and {@link #consequence} says what
- * each leads to. A refund that nothing here stops only waits for its due time, or for its turn in the dispatcher's queue.
+ * Answers "why was this refund not sent?". {@link #TABLE} has every reason to stop a call, in the order of checking,
+ * and {@link #consequence} says what each leads to. A refund that nothing here stops only waits for its due time, or
+ * for its turn in the dispatcher's queue.
  *
- * <p>For example, a shop asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a webhook says so,
- * the row {@code awaitedOutflow} makes the refund wait. Once the provider has confirmed that money, the row {@code suspect} sends the
- * refund to review. The refund's {@code pending_reason} quotes the row's note.
+ * <p>For example, a shop asks for 30.00, and support has just refunded 30.00 in the provider's dashboard. While only a
+ * webhook says so, the row {@code awaitedOutflow} makes the refund wait. Once the provider has confirmed that money,
+ * the row {@code suspect} sends the refund to review. The refund's {@code pending_reason} quotes the row's note.
  *
- * <p>The column {@code waits_for} has the stop's name in lower case, or {@code held_} or {@code review_} and the cause. It says {@code
- * provider} if nothing has stopped the refund. With attempt 0, such a refund is queued behind the provider's rate limit, and needs nobody.
+ * <p>The column {@code waits_for} has the stop's name in lower case, or {@code held_} or {@code review_} and the cause.
+ * It says {@code provider} if no rule has stopped the refund. If its attempt is still 0, the refund only waits for the
+ * provider's rate limit.
  *
- * <p>Pure. Begin-call reads the {@link SendFacts} under the payment's lock, so no other transaction can change them before the send is
- * recorded.
+ * <p>Pure. The {@link SendFacts} are read under the payment's lock, so no other transaction can change them before the
+ * send is recorded.
  */
 public final class SendRules {
 
-    /** After this wait for its refund, a customer may have been paid by hand. */
+    /** Once a refund has waited this long, support may have paid the customer by hand, so the payment is read first. */
     public static final Duration LONG_WAIT = Duration.ofMinutes(10);
 
     // Measured: a payment's second refund takes five requests at Stripe. At the ledger, a send after a long wait takes
@@ -75,10 +77,14 @@ public final class SendRules {
     private static final int REQUESTS_AFTER_EARLIER_REFUNDS = 5;
     private static final int REQUESTS_AFTER_A_LONG_WAIT = 3;
 
-    /** The first row that applies stops the call. A row that begins with {@code anyCall} stops look-ups too. */
+    /**
+     * The first row that applies stops the call. {@code anyCall} rows apply to sends and look-ups, and {@code send}
+     * rows to sends. {@code shown} rows apply once the payment has been read at its provider, and {@code total} rows if
+     * that read has the refunded total.
+     */
     // spotless:off
     private static final List<Row> TABLE = List.of(
-        // The way to the provider.
+        // Whether the provider can be called now.
         anyCall(LOOK_UP_FIRST,           SendRules::hasUnreadEvidence,  "new evidence has not been evaluated yet"),
         anyCall(WRONG_ACCOUNT,           SendRules::isOfAnotherAccount, "this instance is not configured for the account"),
         anyCall(LOCKED_OUT,              SendRules::isLockedOut,        "the provider has locked the account out"),
@@ -86,7 +92,8 @@ public final class SendRules {
         send(TURN_TAKEN,                 SendRules::waitsForItsTurn,    "another refund of the payment is in flight"),
         send(PAUSED,                     SendRules::pause),
 
-        // The DatabaseTrust. These come before any row that ends the refund, because a lost send may have paid it.
+        // After a database failover. These come before any row that ends the refund, because a lost send may have paid
+        // it.
         send(DATABASE_IN_DOUBT,          SendRules::isDatabaseInDoubt,  "the database may have lost commits"),
         send(LOOK_UP_FIRST,              SendRules::canLookUpLostSend,  "the database may have lost a send"),
         send(WEBHOOK_GAP,                SendRules::waitsForWebhooks,   "webhooks about the payment may have been lost"),
@@ -95,11 +102,11 @@ public final class SendRules {
         send(BATCH_CANCELLED,            SendRules::isCancelledAfterSend, "its batch was cancelled"),
         send(DATABASE_IN_DOUBT,          SendRules::isCancelRequested,  "it or its batch was cancelled"),
 
-        // The provider's view, where it makes our books meaningless.
+        // What the read of the payment shows, if it makes the checks of our records pointless.
         shown(PAYMENT_CURRENCY_DIFFERS,  SendRules::otherCurrency),
         shown(LOOK_UP_FIRST,             SendRules::listsThisRefund,    "the provider already lists a refund with this key"),
 
-        // Our books.
+        // Our own records of the payment.
         send(DISPUTE_LOST,               SendRules::hasLostDispute,     "a dispute was lost after the refund was accepted"),
         send(NOT_APPROVED,               SendRules::lacksApproval,      "the refund awaits its approval"),
         send(DISPUTED,                   SendRules::isDisputed,         "the payment is disputed"),
@@ -113,14 +120,14 @@ public final class SendRules {
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::openReplacement),
         send(KEY_TOO_OLD,                SendRules::isKeyTooOld,        "the provider may have forgotten the key"),
 
-        // The provider's view of the payment. If the read got no answer, the adapter names the reason.
+        // The rest of what the read of the payment shows. If the read got no answer, the adapter names the reason.
         SendRules::unansweredRead,
         shown(DISPUTED,                  SendRules::showsOpenDispute,   "the provider shows an open dispute"),
         shown(CAPTURED_LESS,             SendRules::capturedLess),
         shown(PAYMENT_UNSUPPORTED,       SendRules::unsupported),
         shown(REFUNDS_UNEXPLAINED,       SendRules::isListTooShort,     "the provider has refunded more than we can account for"),
 
-        // The same at a provider without keys, whose total before the send must be a firm baseline.
+        // At a provider without keys, the send's outcome is inferred from the refunded total, so that must be stable.
         total(CAPTURED_MORE,             SendRules::capturedMore),
         total(NOT_CAPTURED,              SendRules::awaitsCapture,      "the payment is not captured yet"),
         total(CAPTURE_ENDED,             SendRules::hasCaptureEnded,    "the provider shows the payment as unpaid, voided or failed"),
@@ -128,14 +135,16 @@ public final class SendRules {
         total(TOTAL_DIFFERS,             SendRules::otherTotal),
         total(REFUSAL_UNEXPLAINED,       SendRules::wasJustDeclined,    "the last send was declined, and the payment shows no cause"),
 
-        // The claim. Last, so that a slow worker does not hide a reason that would stop the next claim too.
+        // The claim's timing. Last, so that a slow worker does not hide a reason that would stop the next claim too.
         anyCall(STALLED,                 SendRules::outlastsLease,      "the lease would end during the call"),
         anyCall(STALLED,                 SendRules::isClaimTooOld,      "the claim is too old for the rate limit that counted it"),
         send(PAYMENT_UNREAD,             SendRules::lacksRead,          "the payment must be read first"));
     // spotless:on
 
-    /** What follows from a stop. Adapters report the reasons that have no row, except two: a request that cannot be rendered, or that was
-     * altered in the database, is found when it is built after the table. A refund with a send that may have been executed never ends because of one. */
+    /**
+     * What {@link RefundPolicy} does about a call that was stopped for this reason. The reasons without a row in the
+     * table come from the provider's adapter, or from building the request.
+     */
     public static Consequence consequence(StopReason reason) {
         return switch (reason) {
             case LOOK_UP_FIRST, KEY_TOO_OLD, NO_LOOK_UP -> Effect.LOOK_UP.then(ReviewReason.PROVIDER_UNREACHABLE);
@@ -154,7 +163,7 @@ public final class SendRules {
             case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
-            // Held without a limit, until two operators accept the gap. So no review follows.
+            // The refund is held until two operators accept the loss of webhooks, so this review reason is never used.
             case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
@@ -168,7 +177,7 @@ public final class SendRules {
             case PAYMENT_UNSUPPORTED -> Effect.REVIEW.then(ReviewReason.PAYMENT_UNSUPPORTED);
             case REFUSAL_UNEXPLAINED -> Effect.REVIEW.then(ReviewReason.REFUSAL_UNCLEAR);
             case REQUEST_ALTERED -> Effect.REVIEW.then(ReviewReason.REQUEST_ALTERED);
-            // One wrong API key must not fail every refund.
+            // Not FAIL: with a wrong API key the provider finds no payment at all, and every refund would fail.
             case PAYMENT_NOT_FOUND -> Effect.REVIEW.then(ReviewReason.REFUSED_FOR_NOW);
             case EXCEEDS_REFUNDABLE -> Effect.REVIEW_UNLESS_IN_DOUBT.then(ReviewReason.EXCEEDS_REFUNDABLE);
 
@@ -178,7 +187,7 @@ public final class SendRules {
         };
     }
 
-    /** {@code review}: the reason of the review that the stop leads to, at once or when the limit has passed since the first such stop ({@link Wait}). */
+    /** What to do about a stop, and the reason of the review that follows at once or when its {@link Wait} runs out. */
     public record Consequence(Effect effect, ReviewReason review) {}
 
     /** What {@link RefundPolicy} does about a stopped call. */
@@ -189,9 +198,9 @@ public final class SendRules {
         RETRY,
         /** Wait for something that takes its own time: three days for a capture, and else the contract's {@code pending-for}. */
         WAIT,
-        /** Ask a person now. */
+        /** Go to manual review now. */
         REVIEW,
-        /** Ask a person now, but retry while an earlier send may have been executed. */
+        /** Go to manual review now, but retry instead if an earlier send may have been executed. */
         REVIEW_UNLESS_IN_DOUBT,
         /** Fail the refund, but retry while an earlier send may have been executed. */
         FAIL;
@@ -230,7 +239,10 @@ public final class SendRules {
                 .orElse(null);
     }
 
-    /** Whether the refund's last claim was stopped by a webhook gap that is still open. It is then held, even with an open send. */
+    /**
+     * Whether the last claim was stopped because webhooks may have been lost, and operators have not accepted that yet.
+     * The refund is then held, even if an earlier send may have reached the provider.
+     */
     public static boolean isHeldForWebhookGap(RefundFacts history) {
         return history.trust().hasWebhookGap()
                 && !history.calls().isEmpty()
@@ -238,8 +250,9 @@ public final class SendRules {
     }
 
     /**
-     * Three more stops can last for weeks, so a refund that they would stop is held without a due time, and nothing polls it. Null if the
-     * refund is not held. A refund whose send may be open or lost is not held for long causes, because its time limits must keep running.
+     * Why the refund must be held, which means that it has no due time and nothing polls it; null if it is not held. An
+     * approval or a dispute can take weeks, so neither holds a refund whose send may have reached the provider: its
+     * time limits must keep running.
      */
     public static @Nullable Hold hold(
             PaymentBooks books, long refundId, RefundFacts history, boolean lacksApproval, boolean disputed) {
@@ -256,10 +269,10 @@ public final class SendRules {
     }
 
     /**
-     * How many requests a send is expected to make, with the read of its payment. Only the rate limit uses this, and it charges the
-     * difference when the requests are made.
+     * How many requests a send is expected to make, with the read of its payment. Only the rate limit uses this, and it
+     * charges the difference when the requests are made.
      *
-     * @param waited since the refund was accepted, or its batch was uploaded
+     * @param waited the time since the refund was accepted, or its batch was uploaded
      */
     public static int expectedRequests(ProviderContract contract, boolean hasEarlierRefunds, Duration waited) {
         if (contract.terms().readsPayment()) {
@@ -268,7 +281,8 @@ public final class SendRules {
         return contract.showsOutflows() && waited.compareTo(LONG_WAIT) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
     }
 
-    // The conditions, in the order of the table. One that returns text applies unless that is null.
+    // The table's conditions, in its order. One that returns text applies if that is not null, and the text is the
+    // note.
 
     private boolean hasUnreadEvidence() {
         return facts.claim().hasUnreadEvidence();
@@ -291,7 +305,7 @@ public final class SendRules {
                 : null;
     }
 
-    // A refund whose send may be lost must be looked up instead of being held.
+    // A refund whose send the database may have lost does not wait here, because it must be looked up first.
     private boolean waitsForItsTurn() {
         return books.isTurnTakenFrom(refund) && !trust.mayHaveLostSend();
     }
@@ -305,7 +319,7 @@ public final class SendRules {
     }
 
     // A failover can lose a declared key together with the webhooks. For example, a shop declares an old refund of
-    // 30.00, and later adds its key. If that key is lost, a request under it looks new, and the 30.00 are no suspect.
+    // 30.00, and later adds its key. If that key is lost, a request under it looks new, and would pay the 30.00 again.
     private boolean waitsForWebhooks() {
         return trust.waitsForLostWebhooks(contract())
                 || (trust.hasWebhookGap() && books.suspects(refund).mayRepeatHistoryWithoutKey());
@@ -315,7 +329,8 @@ public final class SendRules {
         return trust.doubt() != null && contract().lookup().findsWithoutId();
     }
 
-    // Otherwise our send could be declined, and the lost send be carried out after it.
+    // Wait until a lost send can no longer arrive. Otherwise our new send could be declined and fail the refund, and
+    // the lost send be carried out afterwards.
     private boolean mayLostSendArrive() {
         Doubt doubt = trust.doubt();
         return doubt != null && facts.now().isBefore(doubt.visibleFrom(contract()));
@@ -323,7 +338,7 @@ public final class SendRules {
 
     private @Nullable String undecidableLoss() {
         Instant repeatsSince = trust.repeatsSince();
-        // A suspect leads to a review of its own, and one doubt must cost only one decision.
+        // If other money stops this send anyway, its own review follows. Skip this one, so that operators decide once.
         if (repeatsSince != null && !isOverruled(LOST_COMMITS) && suspect() == null) {
             PaymentBooks.Refund other = books.suspects(refund).replacementSince(repeatsSince);
             if (other != null) {
@@ -346,12 +361,12 @@ public final class SendRules {
                 : null;
     }
 
-    // Only a refund that was never sent can be called cancelled, so one whose sends were turned away fails.
+    // Only a refund that was never sent can become "cancelled". If its batch is cancelled after a send, it fails.
     private boolean isCancelledAfterSend() {
         return isCancelRequested() && refund.batch() != null && refund.sent();
     }
 
-    // The next claim closes the refund.
+    // Stopping the send is enough: the next claim sees the cancel request and closes the refund.
     private boolean isCancelRequested() {
         return facts.refund().cancelRequested();
     }
@@ -364,8 +379,8 @@ public final class SendRules {
         return read().refunds() == Refunds.INCLUDE_THIS_ONE;
     }
 
-    // Even if the rest of the payment would cover the refund: a customer who waits for a refund often disputes that
-    // very amount.
+    // A lost dispute stops the refund even if the rest of the payment would cover it, because a customer who waits for
+    // a refund often disputes that very amount.
     private boolean hasLostDispute() {
         return books.suspects(refund).hasLostDispute();
     }
@@ -383,7 +398,7 @@ public final class SendRules {
                 .anyMatch(other -> other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.pays(), refund.id()));
     }
 
-    // A hint may be false, or about one of our own refunds. That must not cost an operator's time.
+    // An unconfirmed report may be false, or about one of our own refunds. So wait for its look-up before a review.
     private @Nullable String awaitedOutflow() {
         List<Outflow> awaited = books.awaited();
         return awaited.isEmpty()
@@ -409,8 +424,8 @@ public final class SendRules {
 
     // Suspects has the exact rule. In short: confirmed money that left in another way may have paid this debt if it has
     // the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop a refund of 25.00
-    // if we knew of it before, or if the provider dates it more than a day before the request. A dispute is a
-    // suspect at any age, and so is all such money once a refund of the payment has ended unpaid.
+    // if we knew of it before, or if the provider dates it more than a day before the request. A lost dispute stops the
+    // refund at any age, and so does all such money once a refund of the payment has ended unpaid.
     private @Nullable String suspect() {
         Suspects suspects = books.suspects(refund);
         return Stream.concat(
@@ -452,7 +467,8 @@ public final class SendRules {
                 : null;
     }
 
-    // Operators can vouch for a payment, but only the account's settings say whether a seller bears the refund.
+    // Operators can have an unsupported payment refunded anyway, unless it is split with a seller: only the account's
+    // settings can say who bears such a refund.
     private @Nullable String unsupported() {
         return read().split() != PaymentRead.Split.NONE || !isOverruled(PAYMENT_UNSUPPORTED)
                 ? read().unsupported()
@@ -509,7 +525,7 @@ public final class SendRules {
         return facts.now().isAfter(facts.claim().beginBy().plus(forTheRead));
     }
 
-    // Where the contract asks for no read, the usual refund is spared its cost.
+    // If the contract does not require a read before each send, read only if somebody may have paid by hand.
     private boolean lacksRead() {
         return facts.payment().read().equals(PaymentRead.NONE)
                 && (contract().terms().readsPayment() || (contract().showsOutflows() && mayBePaidByHand()));
@@ -577,7 +593,7 @@ public final class SendRules {
         return send(reason, rules -> applies.test(rules) ? note : null);
     }
 
-    /** For a send whose payment the provider has shown. */
+    /** A row that applies only after the payment has been read at its provider. */
     private static Row shown(StopReason reason, Note note) {
         return row(rules -> rules.facts.payment().read() instanceof Shown, reason, note);
     }
@@ -586,7 +602,7 @@ public final class SendRules {
         return shown(reason, rules -> applies.test(rules) ? note : null);
     }
 
-    /** For a send whose payment the provider has shown with a {@link RefundedTotal}. */
+    /** A row that applies only after a read of the payment that has a {@link RefundedTotal}. */
     private static Row total(StopReason reason, Note note) {
         return shown(reason, rules -> rules.read().total() == null ? null : note.of(rules));
     }

@@ -7,19 +7,23 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The outflows and the other refunds of a payment that may pay the same debt as one refund (docs/explanation/outflows.md). Pure and immutable. */
+/**
+ * Finds the other money of a payment that may be for the same debt as one refund, so that paying this refund would pay
+ * the customer twice (docs/explanation/outflows.md). For example, support has refunded 30.00 in the provider's
+ * dashboard, and the shop asks for 30.00 too. Pure and immutable.
+ */
 public record Suspects(PaymentBooks books, Refund refund) {
 
     /** The outflows that may have paid this refund's debt, so that a person must look before it is sent. */
     public List<Outflow> ofSend() {
         // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
         boolean mayBeRepeated = books.refunds().stream().anyMatch(Refund::endedUnpaid);
-        // A refusal at acceptance is often caused by money that was known by then.
+        // Compare dates with the first request for this debt, which may be an earlier one that was refused or unpaid.
         Instant firstAsked = books.firstAsked(refund);
-        // The amount of a dispute is the bank's: it can be converted, or returned in part.
+        // A dispute is a suspect whatever its amount, because the bank may convert the amount or take back only a part.
         return ofTransfer().stream()
-                // While an outflow may have been paid, a resend has the same key, so it cannot repeat this refund's own
-                // dismissed outflow.
+                // Ignore this refund's own dismissed outflow. While it may have been paid, a resend keeps the same key,
+                // so the provider would not pay again.
                 .filter(outflow -> outflow.counts() || !Objects.equals(outflow.pays(), refund.id()))
                 .filter(outflow -> !isSendOfSameBatch(outflow))
                 .filter(outflow -> mayBeRepeated
@@ -51,7 +55,9 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .toList();
     }
 
-    /** Whether the caller has declared an earlier refund of this amount without a key, so that this refund's key may be the missing one. */
+    /**
+     * Whether the caller has declared an earlier refund of this amount without its key, which may be this refund's key.
+     */
     boolean mayRepeatHistoryWithoutKey() {
         return books.outflows().stream()
                 .anyMatch(outflow -> outflow.isHistory()
@@ -68,12 +74,12 @@ public record Suspects(PaymentBooks books, Refund refund) {
                         && !Outflow.isBefore(outflow.confirmedAt(), refund.acceptedAt()));
     }
 
-    /** The suspects that do not count, because operators have dismissed them against the provider's last proof. */
+    /** The outflows that operators have dismissed, although the provider last showed them as paid or pending. */
     public List<Outflow> dismissed() {
         return ofTransfer().stream().filter(Outflow::isDismissedAgainstProof).toList();
     }
 
-    /** The refunds that are paid or may be, and with which somebody may have asked for the same debt again. Most are later than this one. */
+    /** The other open or paid refunds that may be for the same debt: later ones, and any if either is an operator's. */
     public List<Refund> laterRefunds() {
         return books.refunds().stream()
                 .filter(refund::mayBeRepeatedBy)
@@ -82,7 +88,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .toList();
     }
 
-    /** The outflows of which operators may say that they have paid this refund's debt. */
+    /** The confirmed outflows that operators may name when they decide that this refund was already paid. */
     public List<Outflow> mayHavePaid() {
         return Stream.concat(
                         ofTransfer().stream(), laterRefunds().stream().flatMap(later -> books.paying(later).stream()))
@@ -108,7 +114,7 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .toList();
     }
 
-    /** Those of {@link #laterRefunds} that stop this one's send, because its asker or approver may not have known of them. */
+    /** Those of {@link #laterRefunds} that stop this send, because its requester or approver may not know of them. */
     public List<Refund> overlooked() {
         return laterRefunds().stream()
                 .filter(other -> !refund.isOfSameBatchAs(other) && stopsSend(other))
@@ -116,14 +122,16 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     /**
-     * The refund with which the caller may have replaced this one during a loss of commits; null if there is none. Needs books with all
-     * refunds.
+     * The refund with which the caller may have replaced this one during a loss of commits; null if there is none.
+     * Needs all refunds loaded.
      *
-     * <p>For example, a request for 30.00 is refused, and the shop asks again under a new key. A failover loses both, and the shop repeats
-     * both. Nothing shows that the first was refused. So of two refunds of one amount only the later is sent without a person, or the one
-     * that is sent already. A refund that a lost send has paid counts whatever its amount is.
+     * <p>For example, a request for 30.00 is refused, and the shop asks again under a new key. A failover loses both,
+     * and the shop repeats both. Nothing shows that the first was refused. So of two refunds of the same amount, only
+     * one is sent without a review: the one that is already sent, or else the later one. A refund that a lost send has
+     * paid counts whatever its amount is.
      *
-     * @param since the start of the loss. If the replacement had survived, so would the refusal before it
+     * @param since the start of the loss. An older refund is no replacement, because the refusal before it would have
+     *     survived too
      */
     PaymentBooks.@Nullable Refund replacementSince(Instant since) {
         return refund.sent() || refund.byOperator()
@@ -153,20 +161,22 @@ public record Suspects(PaymentBooks books, Refund refund) {
                     && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || wasUnderWay(other));
         }
         Long shown = refund.newestShown();
-        // A line is accepted after its approval, so a refund that came after the batch's check can have a lower id.
+        // A batch's line gets its id only after the approval. So a refund that the approver was not shown can have a
+        // lower id than the line.
         boolean cameAfterCheck = refund.batch() != null && shown != null && shown < other.id();
         if (other.id() < refund.id() && !cameAfterCheck) {
             return mayBePaid
                     && !books.mayReplaceAnother(other)
                     && (refund.newestShown() == null || books.followsUnpaidRequest(other));
         }
-        // A caller's refund need not be sent yet, because both sends may begin at once. But it may be stopped by this
-        // one.
+        // This is an operator's refund, and its approver was not shown the other one. The other stops it even while
+        // unsent, because both sends could begin at once. The exception is an unsent refund that gives way: another
+        // operator's, or one that this refund stops in turn. Otherwise each would wait for the other.
         boolean otherGivesWay = other.byOperator() || books.mayReplaceAnother(refund) || refund.sent();
         return shown != null && shown < other.id() && (mayBePaid || !otherGivesWay);
     }
 
-    /** Whether it is still open, or succeeded only after this refund's debt may first have been asked for. */
+    /** Whether the other refund is open, or succeeded only after this refund's debt may first have been requested. */
     private boolean wasUnderWay(Refund other) {
         PaymentBooks.Booking booking = other.booking();
         return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstAsked(refund)));

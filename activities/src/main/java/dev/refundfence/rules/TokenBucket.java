@@ -5,20 +5,21 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * A provider's rate limit at one moment. For example, at 25 requests a second, a bucket that is paid until 200 ms ago holds 5 permits.
- * Taking 7 leaves a debt of 2, and nothing more is admitted for 80 ms. Immutable.
+ * A provider's rate limit at one moment. A permit allows one HTTP request. The database stores only the time until
+ * which all requests so far are paid for. For example, at 25 requests a second, a bucket that is paid until 200 ms ago
+ * holds 5 permits. Taking 7 leaves a debt of 2, and nothing more is admitted for 80 ms. Immutable.
  *
  * @param perSecond the limit, in requests; more than zero
  * @param permits negative while in debt
  */
 public record TokenBucket(double perSecond, double permits) {
 
-    // The bucket's capacity, in seconds of the limit. A round of the dispatcher that is this late wastes no permit.
+    // The bucket holds at most this many seconds of permits, so a dispatcher that is this late wastes none.
     private static final double BURST_SECONDS = 0.3;
 
-    // Bounds the wait after operators have raised a very low limit, and after the clock was set back.
+    // The debt is capped, which bounds the wait after operators have raised a very low limit or the clock was set back.
     private static final double LONGEST_DEBT_SECONDS = 10;
-    // In permits. At 0.2 requests a second, ten seconds are two permits, which is less than one send can take.
+    // The least cap, in permits. At 0.2 requests a second, ten seconds are only two permits, less than one send takes.
     private static final double LONGEST_DEBT_OF_A_LOW_LIMIT = 5;
 
     private static final double MICROS_PER_SECOND = 1e6;
@@ -35,7 +36,7 @@ public record TokenBucket(double perSecond, double permits) {
         return permits >= 0;
     }
 
-    /** Whether {@link #of} may have shortened the stored debt. */
+    /** Whether the debt is at its cap, so that the stored debt may be larger than this bucket's. */
     public boolean isAtLongestDebt() {
         return permits <= -longestDebt(perSecond);
     }

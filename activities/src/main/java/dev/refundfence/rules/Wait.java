@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 public record Wait(StopReason cause, Instant since) {
 
     /**
-     * The wait after a claim; null if there is none.
+     * The refund's wait after this claim; null if it has none.
      *
-     * @param hasOpenSend whether a send may have reached the provider. If none has, an answered look-up has not brought the send nearer
+     * @param hasOpenSend whether a send may have reached the provider. If none has, an answered look-up does not end
+     *     the wait, because the send is still outstanding
      */
     public static @Nullable Wait after(@Nullable Wait before, RefundFacts.Call call, boolean hasOpenSend) {
         if (!call.isUnsent()) {
@@ -27,8 +28,9 @@ public record Wait(StopReason cause, Instant since) {
     }
 
     /**
-     * After one more stop. Only a weightier cause begins a new wait, so causes that take turns cannot put a limit off for ever. For example,
-     * a 429 does not restart the three days for a capture, and the provider's daily batch does not restart the day of an outage.
+     * The wait after one more stopped call. Only a cause of higher priority begins a new wait, so causes that alternate
+     * cannot put a limit off for ever. For example, a 429 does not restart the three days for a capture, and the
+     * provider's daily batch does not restart the day of an outage.
      */
     Wait after(StopReason next, Instant at) {
         int comparison = Integer.compare(priority(next), priority(cause));
@@ -38,7 +40,8 @@ public record Wait(StopReason cause, Instant since) {
     private static int priority(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
-            // A read that shows one of these has disproved those before it.
+            // SendRules checks these in this order, so a read that shows a later one proves that the earlier ones are
+            // over.
             case NOT_CAPTURED -> 2;
             case OTHER_REFUND_PENDING -> 3;
             case TOTAL_DIFFERS -> 4;

@@ -12,7 +12,7 @@ public sealed interface AcceptAnswer {
     record AlreadyAccepted(RefundStatus refund) implements AcceptAnswer {}
 
     /**
-     * Refused. {@link RefusalCode#isStored} says whether the refusal is stored.
+     * The request is refused. {@link RefusalCode#isStored} says whether the refusal is stored as a failed refund.
      *
      * @param message names the field and the fix
      */
@@ -26,7 +26,10 @@ public sealed interface AcceptAnswer {
      */
     record Conflict(String storedHash, String givenHash) implements AcceptAnswer {
 
-        /** For the caller. It must not advise a new key, because the stored refund may be this very debt with another amount. */
+        /**
+         * The caller's error message. It must not advise a new key: the stored refund may be the very one that the
+         * caller means, with a mistyped amount, and a new key would pay it twice.
+         */
         public static final String MESSAGE =
                 "operation_key: it already names a refund of another payment, amount or currency."
                         + " That refund stays as it is and may be paid, so read it before you decide anything";

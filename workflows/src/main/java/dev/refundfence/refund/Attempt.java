@@ -8,7 +8,6 @@ package dev.refundfence.refund;
  */
 public record Attempt(long number) implements Comparable<Attempt> {
 
-    /** Refuses a negative number. */
     public Attempt {
         if (number < 0) {
             throw new IllegalArgumentException("attempt must not be negative: " + number);

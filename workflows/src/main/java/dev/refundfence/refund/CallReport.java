@@ -1,23 +1,24 @@
 package dev.refundfence.refund;
 
 /**
- * What a call activity returns to the workflow. It only selects the name of the next step, which decides again from the database.
+ * What the steps send and reconcile return to the workflow. The verdict only selects the name of the next step, which
+ * decides again from the database.
  *
  * @param heard the call's outcome as text, for operators
  */
 public record CallReport(Verdict verdict, String heard) {
 
-    /** What the write would decide now. */
+    /** What the next step would decide on the evidence so far. */
     public enum Verdict {
-        /** Book the refund. */
+        /** Record the refund as paid. */
         COMPLETE,
         /** Call again later. */
         RESCHEDULE,
-        /** Book that no money moved. */
+        /** Record that no money moved. */
         FAIL,
-        /** Open a review. */
+        /** Let an operator decide. */
         MANUAL_REVIEW,
-        /** Nothing: the claim has ended. */
+        /** Write nothing, because a newer claim has replaced this one. */
         SUPERSEDED
     }
 }

@@ -4,11 +4,11 @@ import dev.refundfence.core.Worded;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a claim.
+ * The result of trying to claim a refund. A claim is the right to make one provider call and write its result.
  *
  * @param refund the current status; null only for {@code NOT_FOUND}
- * @param fence required by begin-call and by the write; null unless {@code CLAIMED}
- * @param permits what the refund's admission has reserved for the call; never null if {@code CLAIMED}
+ * @param fence identifies the claim to the call and to the write; null unless {@code CLAIMED}
+ * @param permits the share of the rate limit that is reserved for the call; never null if {@code CLAIMED}
  */
 public record ClaimAnswer(
         Result result,
@@ -20,7 +20,7 @@ public record ClaimAnswer(
     public enum Result implements Worded {
         /** This claim holds the refund. */
         CLAIMED,
-        /** This claim id was used, and that claim has ended. */
+        /** This claim id was used before, and that claim has already ended. */
         SPENT,
         /** Another claim holds the refund. */
         BUSY,
@@ -28,13 +28,13 @@ public record ClaimAnswer(
         NOT_DUE,
         /** Sends to the provider are paused, the account is locked out, or this process is configured for another account. */
         PAUSED,
-        /** A call is due, but the dispatcher has not admitted the refund yet. It wakes the workflow when it has. */
+        /** A call is due, but waits for the provider's rate limit. The dispatcher wakes the workflow at its turn. */
         QUEUED,
-        /** The refund may not be sent yet: see {@code Hold}. */
+        /** The refund waits without a time limit, for example for an approval or the end of a dispute. */
         HELD,
         /** An operator must decide. */
         IN_REVIEW,
-        /** Nothing is left to do. */
+        /** The refund has ended. */
         CLOSED,
         /** This database has no such refund. */
         NOT_FOUND

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the caller
  * @param paymentId the caller's own id; same form as an operation key
- * @param at where the money was taken
- * @param captured how much; more than zero, at most {@link Money#MAX_MINOR}. Null if the provider is to be asked
+ * @param at the provider, account and provider's id of the payment
+ * @param captured the captured amount: more than zero, at most {@link Money#MAX_MINOR}; null if the provider is to be
+ *     asked
  * @param earlierRefunds what other systems have refunded of it; no two have the same key or id
  */
 public record PaymentRequest(
         Scope scope, String paymentId, At at, @Nullable Money captured, List<EarlierRefund> earlierRefunds) {
 
-    /** Takes a copy. */
     public PaymentRequest {
         earlierRefunds = List.copyOf(earlierRefunds);
     }

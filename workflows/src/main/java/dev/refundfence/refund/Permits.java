@@ -1,9 +1,9 @@
 package dev.refundfence.refund;
 
 /**
- * Requests of a provider's rate limit that were reserved for one call.
+ * The HTTP requests that were reserved from a provider's rate limit for one send or look-up.
  *
- * @param provider its configured name
- * @param count zero if no request is expected
+ * @param provider the provider's configured name
+ * @param count how many requests; zero if none is expected
  */
 public record Permits(String provider, int count) {}

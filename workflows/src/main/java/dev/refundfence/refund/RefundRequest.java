@@ -38,10 +38,9 @@ public record RefundRequest(
      */
     public record Extras(@Nullable String reason, Map<String, String> metadata, boolean bulk) {
 
-        /** The defaults. */
+        /** No reason, no metadata, and not bulk. */
         public static final Extras NONE = new Extras(null, Map.of(), false);
 
-        /** Takes a copy. */
         public Extras {
             metadata = Map.copyOf(metadata);
         }

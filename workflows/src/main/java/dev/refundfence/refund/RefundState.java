@@ -3,21 +3,21 @@ package dev.refundfence.refund;
 import dev.refundfence.core.Worded;
 import java.util.Locale;
 
-/** The state of a refund, with what enters and leaves it. {@code RefundTransitions} is the full table. */
+/** The state of a refund. {@code RefundTransitions} lists every change between the states. */
 public enum RefundState implements Worded {
-    /** In: acceptance, a reschedule, a resolution, new evidence in review. Out: a claim, a cancel. */
+    /** Waits for its next send or look-up. Left when a worker claims the refund, or by a cancel. */
     READY,
-    /** In: a claim or a takeover. Out: the holder's write, or a takeover after the lease has expired. */
+    /** A worker has claimed it. Left by that worker's write; after the lease, another worker may take over. */
     RUNNING,
-    /** In: the holder with a verified provider refund id, an operator with evidence. Out: the reversal of its outflow, or operators. */
+    /** The provider has paid, as a worker or an operator found. Left if the money comes back, or by operators. */
     SUCCEEDED,
-    /** In: the holder on a definite failure, acceptance on a stored refusal, an operator. Out: only an operator with evidence. */
+    /** The provider has not paid and never will, or the request was refused. Only operators can change this. */
     FAILED,
-    /** In: the holder, with a reason. Out: an operator's resolution, or new evidence. */
+    /** The rules cannot decide. Left by an operator's decision, by new evidence, or by a cancel. */
     MANUAL_REVIEW,
-    /** In: a success whose money came back. Out: only an operator with evidence. */
+    /** It had succeeded, and the money came back. Only operators can change this. */
     RETURNED,
-    /** In: a cancel before any send began. Out: only an operator with evidence. */
+    /** It was cancelled before any send could pay it. Only operators can change this. */
     CANCELLED;
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
@@ -25,7 +25,9 @@ public enum RefundState implements Worded {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether the refund has ended. Only its outflows and operators can still change it. */
+    /**
+     * Whether the refund has ended. No worker claims it again; only returned money or operators can still change it.
+     */
     public boolean isClosed() {
         return switch (this) {
             case SUCCEEDED, FAILED, RETURNED, CANCELLED -> true;

@@ -9,9 +9,9 @@ public enum RefusalCode implements Worded {
     IDEMPOTENCY_KEY_INVALID,
     /** A field of the request is malformed. */
     BODY_INVALID,
-    /** The order came through Temporal without a signature. */
+    /** The request came through Temporal without a signature. */
     SIGNATURE_MISSING,
-    /** The signature does not match this order under any of the scope's secrets. */
+    /** The signature does not match this request under any of the caller's secrets. */
     SIGNATURE_INVALID,
     /** This scope has no such payment, or the provider shows no captured payment of this id. */
     PAYMENT_UNKNOWN,
@@ -31,11 +31,11 @@ public enum RefusalCode implements Worded {
     AMOUNT_INVALID,
     /** The payment is disputed. */
     PAYMENT_DISPUTED,
-    /** More than is left of the payment. */
+    /** The amount is more than is left to refund of the payment. */
     EXCEEDS_REFUNDABLE,
-    /** It would fit without a refund that awaits its approval, or one that is reported and not confirmed. */
+    /** The amount would fit but for a refund that awaits its approval, or one that is reported and not confirmed. */
     BALANCE_UNDECIDED,
-    /** More than the caller may still refund today (UTC) in this currency. */
+    /** The amount is more than the caller may still refund today (UTC) in this currency. */
     DAILY_LIMIT_EXCEEDED;
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
@@ -43,7 +43,7 @@ public enum RefusalCode implements Worded {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }
 
-    /** Whether the refusal is stored as a failed refund, so that the same request is always refused. The payment's state has caused it. */
+    /** Whether the refusal is stored as a failed refund, so that a repeat is refused even if the payment changes. */
     public boolean isStored() {
         return this == PAYMENT_DISPUTED || this == EXCEEDS_REFUNDABLE;
     }

@@ -4,7 +4,7 @@ import dev.refundfence.core.Worded;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a fenced write.
+ * The result of the step that writes a call's decision, which applies only while its claim is the newest.
  *
  * @param refund the current status; null for {@code SUPERSEDED}
  * @param decided the decision as text, for operators
@@ -14,13 +14,13 @@ public record WriteAnswer(Result result, @Nullable RefundStatus refund, String d
     public static final WriteAnswer SUPERSEDED =
             new WriteAnswer(Result.SUPERSEDED, null, "nothing: the claim was superseded");
 
-    /** Whether the fence held. */
+    /** Whether the decision was written. */
     public enum Result implements Worded {
         /** The decision was written. */
         APPLIED,
-        /** This claim has written before. */
+        /** The decision was already written by an earlier try of this step. */
         ALREADY_APPLIED,
-        /** Nothing was changed. */
+        /** A newer claim has replaced this one, so nothing was changed. */
         SUPERSEDED
     }
 }

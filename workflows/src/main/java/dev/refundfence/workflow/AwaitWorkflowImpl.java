@@ -9,10 +9,10 @@ import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the refund after a quarter of the time that it has waited, but after at least a second and at most five minutes. */
+/** Polls a refund until it has closed. Each pause is a quarter of the time waited so far, from 1 s to 5 min. */
 public final class AwaitWorkflowImpl implements AwaitWorkflow {
 
-    // Keeps the history below two thousand events.
+    // Ending after a day keeps the workflow's history below two thousand events.
     private static final long LONGEST_WAIT = Duration.ofDays(1).toMillis();
     private static final long SHORTEST_PAUSE = Duration.ofSeconds(1).toMillis();
     private static final long LONGEST_PAUSE = Duration.ofMinutes(5).toMillis();

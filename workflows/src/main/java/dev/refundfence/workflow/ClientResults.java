@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts internal results to the plain records that clients read. */
 public final class ClientResults {
 
-    /** The result code of a run whose key was already used for a different order. */
+    /** The code for a request whose operation key was already used for a different refund. */
     private static final String CONFLICT = "operation_key_conflict";
 
     private static final Map<Class<? extends CancelAnswer>, String> CANCEL_WORDS = Map.of(
@@ -29,7 +29,6 @@ public final class ClientResults {
 
     private ClientResults() {}
 
-    /** The result of a request. */
     public static AcceptResult toClient(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return new AcceptResult(
@@ -57,7 +56,7 @@ public final class ClientResults {
                 status.providerRefundId());
     }
 
-    /** False if the result shows that there is nothing to claim. */
+    /** Whether the workflow may go on to call the provider; false if the answer shows that no call will be due. */
     static boolean callMayFollow(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return !refused.code().isStored();
@@ -106,7 +105,6 @@ public final class ClientResults {
         return refund == null ? new RefundResult(RefundResult.CONFLICT, null, CONFLICT) : outcome(refund);
     }
 
-    /** The result of a cancel. */
     public static CancelResult toClient(CancelAnswer answer) {
         RefundStatus refund = status(answer);
         return new CancelResult(

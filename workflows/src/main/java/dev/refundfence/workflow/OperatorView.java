@@ -24,8 +24,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Temporal UI and the query {@code status} show of this run. Current details are free but need a worker to be read.
- * Search attributes and the memo add history events, so they are written only when the refund waits or ends.
+ * What the Temporal UI and the query {@code status} show of this run. Temporal's "current details" add no history
+ * events, but can be read only while a worker runs. Search attributes and the memo add history events, so they are
+ * written only when the refund waits or ends.
  */
 final class OperatorView {
     private static final String NOTHING_YET = "nothing yet in this run";
@@ -56,7 +57,7 @@ final class OperatorView {
         }
     }
 
-    /** Returns the call's summary: {@code send attempt 1 to ledger, 12.50 EUR}. */
+    /** Shows that a call begins, and returns its label for the UI: {@code send attempt 1 to ledger, 12.50 EUR}. */
     String calling(RefundStatus held) {
         lastCall = held.nextAction().word() + " attempt " + held.attempt()
                 + (held.nextAction() == NextAction.SEND ? " to " : " with ") + held.provider() + ", " + held.amount()
@@ -69,7 +70,7 @@ final class OperatorView {
         return lastCall;
     }
 
-    /** Returns the write's summary. */
+    /** Shows the call's outcome, and returns the UI label of the step that writes the decision. */
     String called(CallReport report) {
         lastOutcome = report.heard();
         setCurrentDetails();
@@ -107,7 +108,7 @@ final class OperatorView {
         upsertAttributesAndMemo();
     }
 
-    /** Returns the run's result. {@code status}: null if there is no such refund. */
+    /** Shows that the run ends, and returns its result. {@code status} is null if there is no such refund. */
     RefundResult ended(@Nullable RefundStatus status) {
         if (status == null) {
             return refused(new RefundResult(RefundResult.NOT_FOUND, null, RefundResult.NOT_FOUND));
@@ -130,7 +131,7 @@ final class OperatorView {
         upsertAttributesAndMemo();
     }
 
-    /** Also passed on continue-as-new: Temporal carries search attributes over, but not the memo. */
+    /** The run's memo. Continue-as-new must pass it on, because Temporal carries over only search attributes. */
     Map<String, Object> memo() {
         String line = now.state() + ", attempt " + now.attempt() + "; asked: " + lastCall + "; heard: " + lastOutcome
                 + "; decided: " + decided + "; next: " + next;
@@ -179,7 +180,8 @@ final class OperatorView {
             }
             Workflow.upsertTypedSearchAttributes(updates.toArray(SearchAttributeUpdate[]::new));
         }
-        // Write even if unchanged: a command that depended on the text would not replay after the wording changes.
+        // Write the memo even if it is unchanged. If this command depended on the text, a new wording would break the
+        // replay of old histories.
         Workflow.upsertMemo(memo());
     }
 

@@ -20,8 +20,8 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
                     "the order must be a JSON object with the fields and types of PaymentOrder");
         }
         ActivityOptions.Builder options = RefundSteps.options("register " + order.paymentId());
-        // These registrations ask the provider, which may be slow.
-        // The others keep the short time-out, because it is also the delay after a worker's death.
+        // Without an amount or with earlier refunds, the provider is asked, which may be slow. Other registrations keep
+        // the short time-out, because a dead worker's activity is retried only after it.
         if (order.capturedMinor() == null
                 || (order.earlierRefunds() != null && !order.earlierRefunds().isEmpty())) {
             options.setStartToCloseTimeout(RefundSteps.INTAKE_TIMEOUT);

@@ -12,14 +12,15 @@ import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** The activity options of the workflow. {@code summary} is the label in Temporal's UI. */
+/** Creates the activity stubs of the workflows, with their time-outs. {@code summary} is the label in Temporal's UI. */
 final class RefundSteps {
-    // Longer than a lock wait and a reconnect.
+    // A database step's time-out: longer than a wait for a row lock plus a reconnect.
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * For a step that may read a payment at its provider, in several requests that each have their own time-out. A step that timed out
-     * first would be repeated for as long as the provider is slow, and could store a refund after its caller was told that there is none.
+     * The time-out of a step that may read a payment at its provider, in several requests that each have their own
+     * time-out. With a shorter one, the step would be repeated for as long as the provider is slow, and could store a
+     * refund after its caller was told that there is none.
      */
     static final Duration INTAKE_TIMEOUT = Duration.ofMinutes(5);
     // A longer wait between retries becomes a durable timer, which does not occupy a worker.
@@ -27,7 +28,7 @@ final class RefundSteps {
     private static final RetryOptions RETRY_FOREVER = RetryOptions.newBuilder()
             .setInitialInterval(Duration.ofMillis(200))
             .setMaximumInterval(Duration.ofSeconds(30))
-            // With neither this nor an overall time limit, the SDK does not retry a local activity at all.
+            // Without a maximum of attempts or an overall time limit, the SDK does not retry a local activity at all.
             .setMaximumAttempts(Integer.MAX_VALUE)
             .build();
     private static final RetryOptions ONCE =
@@ -49,12 +50,15 @@ final class RefundSteps {
         return local(summary, STEP_TIMEOUT, RETRY_FOREVER);
     }
 
-    /** Like {@link #step}, but dispatched by the server, so that the workflow task ends first. */
+    /** Like {@link #step}, but a regular activity, so that the current workflow task ends before it runs. */
     static RefundActivities ordinary(String summary) {
         return Workflow.newActivityStub(RefundActivities.class, options(summary).build());
     }
 
-    /** The claim's one call, never retried. If the activity fails, the write reads from the database how far it got. */
+    /**
+     * Runs the claim's one provider call, without retry. If it fails, the next step finds out from the database how far
+     * it got.
+     */
     static CallReport call(String summary, Duration lease, Function<RefundActivities, CallReport> call) {
         try {
             return call.apply(Workflow.newLocalActivityStub(
@@ -64,7 +68,7 @@ final class RefundSteps {
         }
     }
 
-    /** For an ordinary activity. */
+    /** The options of a regular (not local) activity for a database step, retried without limit. */
     static ActivityOptions.Builder options(String summary) {
         return ActivityOptions.newBuilder()
                 .setStartToCloseTimeout(STEP_TIMEOUT)

@@ -32,13 +32,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Processes one refund: claim, send or look up, then complete, reschedule, fail or open a review. {@link #processUntilClosed} is
- * the main loop; {@code RefundPolicy} makes the decisions and applies the time limits. The dispatcher wakes the workflow when the
- * refund is due and the provider's rate limit has room, and after any other change of the refund.
+ * Processes one refund: claim, then send or reconcile (look it up at the provider), then complete, reschedule, fail or
+ * go to manual review. {@link #processUntilClosed} is the main loop; {@code RefundPolicy} makes the decisions and
+ * applies the time limits. The dispatcher wakes the workflow when the refund is due and the provider's rate limit has
+ * room, and after any other change of the refund.
  *
- * <p>The steps are local activities in one workflow task. If the worker dies, Temporal runs them all again, and the fence
- * prevents a second send. The database row is the source of truth, so terminating, resetting, duplicating or losing a run causes
- * only a delay.
+ * <p>The steps are local activities in one workflow task. If the worker dies, Temporal runs them all again, but the
+ * database allows only one call for each claim, so nothing is sent twice. The database row is the source of truth, so
+ * terminating, resetting, duplicating or losing a run causes only a delay.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
     // The dispatcher wakes only the refunds that are in the database. If a restore has lost the row, this timer makes
@@ -50,7 +51,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private final Promise<String> cancelRequest = CancellationScope.current().getCancellationRequest();
     private Promise<Void> recheck = Workflow.newPromise(null);
 
-    /** Receives the order before the first update can arrive. */
+    /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
     @WorkflowInit
     public RefundWorkflowImpl(RefundOrder order) {
         RefundOrder input = RunRequests.orUnreadable(order);
@@ -75,8 +76,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     private ClaimAnswer claim(RefundKey key) {
-        // Update responses are delivered when the workflow task ends. An ordinary activity ends it, so that callers do
-        // not wait for the provider.
+        // Temporal delivers the response to an update when the workflow task ends. A regular activity ends that task,
+        // so that a waiting caller gets its response before the provider is called.
         RefundActivities steps = requests.drain() ? ordinary("claim, after answering the caller") : step("claim");
         return steps.claim(key, Workflow.randomUUID());
     }
@@ -99,7 +100,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         };
         view.decided(written);
         if (written.refund() == null) {
-            // A superseded holder does not know the row's state, so it claims again at once.
+            // A newer claim has replaced ours, and the refund's state is unknown here. Claim again at once to learn it.
             requests.wake();
             return refund;
         }
@@ -116,14 +117,15 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
                                 .setSummary("read the refund again in a day")
                                 .build());
             }
-            // Refused updates wake nothing, but they grow the history, and the server limits the updates of one run.
+            // Also stop waiting if the history is long. Refused updates wake nothing, but they add events, and the
+            // server limits the updates of one run.
             Workflow.await(() -> requests.isWoken() || recheck.isCompleted() || isHistoryLong());
         }
     }
 
     @Override
     public RefundResult run(RefundOrder order) {
-        // Temporal's own cancel request is unsigned, so it must not stop a refund.
+        // Any user of the namespace can cancel a workflow without a signature, so that must not stop the refund.
         cancelRequest.thenApply(reason -> {
             view.cancelRefused();
             return reason;
@@ -180,7 +182,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private void prepareToEndRun() {
         Workflow.await(Workflow::isEveryHandlerFinished);
         if (cancelRequest.isCompleted()) {
-            // Otherwise the SDK would close this run as "Canceled", whatever it returns.
+            // After a cancel request the SDK closes a run as "Canceled", whatever it returns. That would look like a
+            // cancelled refund, so replace the run instead.
             ordinary("cancel refused: go on in a new run").replaceRun();
         }
     }

@@ -20,7 +20,7 @@ final class RunRequests {
 
     private final RefundOrder input;
     private final OperatorView view;
-    // Null in a run that was started with only the name of a stored refund.
+    // The result of accepting the run's input. Null if that input is only the key of a stored refund.
     private final @Nullable CompletablePromise<AcceptAnswer> inputAnswer;
 
     private boolean woken;
@@ -35,29 +35,33 @@ final class RunRequests {
         this.inputAnswer = RefundOrders.storedKey(input) == null ? Workflow.newPromise() : null;
     }
 
-    /** A missing or unreadable order arrives as null. Throwing would block the run permanently. */
+    /**
+     * Replaces null (missing or malformed input) by a request that is refused. Throwing would block the run for ever.
+     */
     static RefundOrder orUnreadable(@Nullable RefundOrder order) {
         return Objects.requireNonNullElse(order, UNREADABLE);
     }
 
-    /** An order that only names this run's refund. */
+    /** A request that has only the key of this run's refund. */
     RefundOrder name() {
         return RefundOrder.stored(input.scope(), input.operationKey());
     }
 
-    /** Stores the order that started the run, if any. Returns the run's result if nothing is left to do; else null. */
+    /** Accepts the request that started the run, if any. Returns the run's result if it has no refund; else null. */
     @Nullable
     RefundResult acceptOwnOrder() {
         if (inputAnswer == null) {
             return null;
         }
         inputAnswer.complete(store(input));
-        // An update or an HTTP request may have stored a different order under this key.
+        // Go on even if the input was refused, when an update or an HTTP request has stored another request under this
+        // key meanwhile.
         return isEmpty() || RefundOrders.storedKey(name()) == null ? ClientResults.nothingToDo(inputAnswer.get()) : null;
     }
 
     AcceptAnswer accept(RefundOrder order) {
-        // Only an acceptance in progress is shared: the database may have lost the row of a finished one.
+        // Share the input's acceptance only while it is running. Later, ask the database again: a failover may have
+        // lost the row.
         AcceptAnswer answer = inputAnswer != null && !inputAnswer.isCompleted() && order.equals(input)
                 ? shareAnswer(inputAnswer.get())
                 : store(order);
@@ -92,7 +96,7 @@ final class RunRequests {
     }
 
     CancelAnswer cancel(@Nullable String signature) {
-        // A cancel that overtook an acceptance would find no row, and the refund would then be sent.
+        // Wait for running acceptances. A cancel that overtook one would find no row, and the refund would be sent.
         Workflow.await(() -> acceptsInProgress == 0 && (inputAnswer == null || inputAnswer.isCompleted()));
         CancelAnswer answer = step("cancel " + RefundOrders.describe(name())).cancel(name().signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {

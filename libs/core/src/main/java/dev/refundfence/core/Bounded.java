@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** Truncates external text to fit its column, so that a long message cannot make a write fail. Never splits a surrogate pair. */
 public final class Bounded {
 
-    // The width of the column status_word.
+    // The width of the database column that stores a provider's status code.
     private static final int MAX_CODE_LENGTH = 64;
     private static final int MAX_EXCERPT_LENGTH = 4_000;
 

@@ -2,7 +2,7 @@ package dev.refundfence.core;
 
 import java.util.Locale;
 
-/** The kind of call that a refund's next claim makes. */
+/** The kind of provider call that a worker makes next for a refund. */
 public enum NextAction implements Worded {
     /** Send the refund to the provider. */
     SEND,

@@ -18,13 +18,13 @@ public record ProviderKey(String value) {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
     private static final int BITS_PER_CHARACTER = 5;
 
-    /** 80 bits: with fewer, two refunds of a large shop could collide. */
+    /** The shortest key, in characters. It has 80 bits; with fewer, two refunds of a large caller could collide. */
     public static final int MIN_LENGTH = 16;
 
-    /** 256 bits: the whole digest. */
+    /** The longest key, in characters: the whole digest of 256 bits. */
     public static final int MAX_LENGTH = 52;
 
-    /** A UUID in its usual form. */
+    /** The length of a key in the form of a UUID. */
     public static final int UUID_LENGTH = 36;
 
     /** The key is used in URLs, so anything but {@code a-z 0-9 -} throws {@link IllegalArgumentException}. */
@@ -71,7 +71,7 @@ public record ProviderKey(String value) {
         return new ProviderKey(new UUID(high, low).toString());
     }
 
-    /** Whether the text has the form that {@link #uuid} makes. A shop's own random UUID has another version, and so has not. */
+    /** Whether the text is a version 8 UUID, as our keys are. Another system's random UUID has version 4. */
     public static boolean isUuid(String text) {
         return text.matches("[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}");
     }

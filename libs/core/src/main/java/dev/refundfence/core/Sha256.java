@@ -14,7 +14,7 @@ public final class Sha256 {
         return newDigest().digest(content);
     }
 
-    /** For content that comes in parts. */
+    /** A new SHA-256 digest, for content that comes in parts. */
     public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");

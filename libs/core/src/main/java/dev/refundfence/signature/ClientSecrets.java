@@ -4,18 +4,18 @@ import dev.refundfence.core.Scope;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a client's signing secrets from the settings and collects all faults. */
+/** Reads a caller's signing secrets from the settings, and collects all validation errors. */
 public final class ClientSecrets {
 
     private ClientSecrets() {}
 
     /**
-     * Returns the valid secrets of one client.
+     * Returns the valid secrets of one caller.
      *
-     * @param clients the settings prefix of the clients
-     * @param scope the client's name there
+     * @param clients the prefix of the settings that lists the callers
+     * @param scope the caller's name under that prefix
      * @param texts one, or two during a rotation
-     * @param errors receives one line per fault, naming the key and the fix but never a secret
+     * @param errors receives one line for each validation error, naming the setting and the fix but never a secret
      */
     public static List<SigningSecret> read(String clients, String scope, List<String> texts, List<String> errors) {
         String key = clients + "." + scope;

@@ -42,7 +42,9 @@ public record Signable(
                 idempotencyKey);
     }
 
-    /** Whether a body with this SHA-256 is the one that the request names. A request without the header has no body. */
+    /**
+     * Whether the body with this SHA-256 matches {@code Content-Digest}. Without that header the body must be empty.
+     */
     public boolean hasBody(byte[] sha256) {
         return contentDigest == null
                 ? Arrays.equals(sha256, Sha256.digest(new byte[0]))

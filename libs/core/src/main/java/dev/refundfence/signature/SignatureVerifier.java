@@ -24,13 +24,13 @@ import org.greenbytes.http.sfv.Parser;
 import org.greenbytes.http.sfv.StringItem;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies the requests of known clients. Immutable and thread-safe. */
+/** Verifies the signatures of known callers' HTTP requests. Immutable and thread-safe. */
 public final class SignatureVerifier {
 
-    /** The old and the new secret during a rotation. */
+    /** A caller may have two secrets at once: the old and the new one during a rotation. */
     public static final int MAX_SECRETS = 2;
 
-    // An unknown client is checked against a dummy secret, so that timing does not reveal which clients exist.
+    // An unknown caller is checked against a dummy secret, so that timing does not reveal which callers exist.
     private static final List<SigningSecret> DUMMY_SECRETS =
             List.of(SigningSecret.of(Profile.newNonce() + Profile.newNonce()));
 
@@ -38,11 +38,11 @@ public final class SignatureVerifier {
     private final Duration window;
 
     /**
-     * Creates a verifier for these clients.
+     * Creates a verifier for these callers.
      *
-     * @param secrets by the client's scope, one or two each
+     * @param secrets by the caller's name, one or two each
      * @param window how far a signature's {@code created} may be from now, in both directions
-     * @throws IllegalArgumentException if a client has no secret or more than two
+     * @throws IllegalArgumentException if a caller has no secret or more than two
      */
     public SignatureVerifier(Map<String, List<SigningSecret>> secrets, Duration window) {
         this.secrets = secrets.entrySet().stream()
@@ -151,7 +151,7 @@ public final class SignatureVerifier {
             throw new BrokenRuleException(name + " must be a string in double quotes");
         }
 
-        /** The member under the profile's label. */
+        /** Parses the header as a dictionary, and returns its only member, which must have the label sig1. */
         private static @Nullable ListElement<?> onlyMember(String name, String header) throws BrokenRuleException {
             try {
                 var members = Parser.parseDictionary(header).get();
@@ -164,8 +164,8 @@ public final class SignatureVerifier {
             }
         }
 
-        // Exactly these, in this order: a signature without the key or the digest would also be valid for another
-        // request.
+        // The signature must cover exactly the request's components, in order. One that left out the idempotency key or
+        // the body's digest would be valid for another request too.
         private static boolean covers(InnerList covered, Signable request) {
             return covered.get().stream().allMatch(item -> item instanceof StringItem && hasNoParameters(item))
                     && covered.get().stream()
@@ -185,7 +185,9 @@ public final class SignatureVerifier {
         }
     }
 
-    /** Its message never quotes the request. */
+    /**
+     * The request breaks a rule of the signature format. The message goes to the sender, and never quotes the request.
+     */
     private static final class BrokenRuleException extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -11,13 +11,13 @@ import org.greenbytes.http.sfv.Item;
 import org.greenbytes.http.sfv.Parameters;
 import org.greenbytes.http.sfv.StringItem;
 
-/** Signs the requests of one client. Each retry must be signed again. Immutable and thread-safe. */
+/** Signs the requests of one caller. Each retry must be signed again. Immutable and thread-safe. */
 public final class Signer {
 
     private final String keyId;
     private final SigningSecret secret;
 
-    /** {@code keyId} is the client's scope, by which the server finds the secret. */
+    /** {@code keyId} is the caller's name, by which the server finds the secret. */
     public Signer(String keyId, SigningSecret secret) {
         this.keyId = keyId;
         this.secret = secret;

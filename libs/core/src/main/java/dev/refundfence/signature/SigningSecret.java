@@ -6,10 +6,10 @@ import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A secret shared by a client and a server. Never printed. Immutable and thread-safe. */
+/** A secret shared by a caller and a server. Never printed. Immutable and thread-safe. */
 public final class SigningSecret {
 
-    /** The length of the hash; a shorter key would weaken the signature. */
+    /** The shortest secret: the size of a SHA-256 hash, because a shorter key would weaken the signature. */
     public static final int MIN_BYTES = 32;
 
     private static final String ALGORITHM = "HmacSHA256";

@@ -4,21 +4,24 @@ package dev.refundfence.signature;
 public sealed interface Verdict {
 
     /**
-     * The client is authentic and the request is unchanged. Replays are not checked here.
+     * The caller is authentic and the request is unchanged. Replays are not checked here.
      *
-     * @param keyId the client's scope
-     * @param nonce must be refused if this client already used it on this path
+     * @param keyId the caller's name
+     * @param nonce must be refused if this caller already used it on this path
      */
     record Verified(String keyId, String nonce) implements Verdict {}
 
-    /** The request must be refused. {@code advice} names the broken rule and the fix, and does not reveal which clients exist. */
+    /**
+     * The request must be refused. {@code advice} names the broken rule and the fix, and does not reveal which callers
+     * exist.
+     */
     record Refused(Why why, String advice) implements Verdict {}
 
     /** The reasons, in the order in which they are checked. */
     enum Why {
         /** One of the two headers is missing. */
         SIGNATURE_MISSING,
-        /** Wrong format, unknown client, wrong secret, or signed for another request. */
+        /** Wrong format, unknown caller, wrong secret, or signed for another request. */
         SIGNATURE_INVALID,
         /** Created too long ago, or too far in the future. */
         SIGNATURE_EXPIRED

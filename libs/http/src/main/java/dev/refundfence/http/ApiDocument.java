@@ -36,10 +36,12 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
     private final String title;
     private final List<ProblemCode> codes;
     private final Consumer<OpenAPI> lastStep;
-    // By the name of their schema.
+    // The record types that the API's requests and responses use, by the name of their schema.
     private final Map<String, Class<?>> records = new ConcurrentHashMap<>();
 
-    /** {@code codes}: those that this service has besides {@link RequestProblem}. {@code lastStep} may add to the finished document. */
+    /**
+     * {@code codes}: the service's error codes besides {@link RequestProblem}. {@code lastStep} may edit the result.
+     */
     public ApiDocument(String title, List<? extends ProblemCode> codes, Consumer<OpenAPI> lastStep) {
         this.lastStep = lastStep;
         this.title = title;
@@ -121,7 +123,7 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
         if (!type.toClass().isRecord()) {
             return;
         }
-        // As Swagger names a schema: Page<Event> is PageEvent. Two records of one name would share a schema in silence.
+        // Swagger names the schema of Page<Event> "PageEvent". Two records of one name would silently share a schema.
         String name = Stream.concat(Stream.of(type), Stream.of(type.getGenerics()))
                 .map(part -> part.toClass().getSimpleName())
                 .collect(Collectors.joining());

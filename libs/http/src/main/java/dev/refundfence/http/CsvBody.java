@@ -16,7 +16,7 @@ public final class CsvBody {
     private final HttpServletRequest request;
     private final @Nullable Signable signed;
 
-    /** {@code signed}: what the verified signature covers; null if the sender has a key in place of a signature. */
+    /** {@code signed}: what the verified signature covers; null if the caller sent a bearer key instead. */
     CsvBody(HttpServletRequest request, @Nullable Signable signed) {
         this.request = request;
         this.signed = signed;

@@ -17,7 +17,10 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Refuses a request with a long header or a misspelt sub-path, before any other filter or controller parses it. Thread-safe. */
+/**
+ * Refuses a request with an overlong header, or a path outside the servlet context path, before any other filter or
+ * controller parses it. Thread-safe.
+ */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 public final class HeaderLimit implements Filter {
 
@@ -29,7 +32,7 @@ public final class HeaderLimit implements Filter {
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         for (String name : Collections.list(request.getHeaderNames())) {
-            // Parsers join the lines of a repeated header.
+            // A repeated header is measured as a whole, because parsers join its values.
             if (!isSetByBrowser(name)
                     && !isJwt(request, name)
                     && String.join(",", Collections.list(request.getHeaders(name)))
@@ -39,7 +42,7 @@ public final class HeaderLimit implements Filter {
                 return;
             }
         }
-        // Tomcat takes //refunds for /refunds, and Spring then throws.
+        // Tomcat routes //refunds to the context path /refunds, and Spring then throws, so refuse it here.
         String subPath = request.getServletContext().getContextPath();
         if (!subPath.isEmpty() && !request.getRequestURI().startsWith(subPath)) {
             refuse(response, "the path must begin with " + subPath);
@@ -65,13 +68,14 @@ public final class HeaderLimit implements Filter {
         };
     }
 
-    // A JWT of a single sign-on, which grows with its owner's groups.
+    // The JWT of a single sign-on is exempt from the limit, because it grows with its owner's groups.
     private static boolean isJwt(HttpServletRequest request, String name) {
         return name.equalsIgnoreCase(HttpHeaders.AUTHORIZATION)
                 && request.getHeader(name).startsWith("Bearer eyJ");
     }
 
-    // A person cannot shorten these. Tomcat's limit of 8 KiB for all headers together bounds them.
+    // A browser's Cookie and Referer are exempt, because a user cannot shorten them. Tomcat still limits all headers
+    // together to 8 KiB.
     private static boolean isSetByBrowser(String name) {
         return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);
     }

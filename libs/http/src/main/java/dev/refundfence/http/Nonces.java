@@ -6,10 +6,10 @@ import java.time.Duration;
 @FunctionalInterface
 public interface Nonces {
 
-    /** In characters; no resource has a longer path. */
+    /** The longest request path that can be recorded, in characters. No resource has a longer one. */
     int LONGEST_PATH = 512;
 
-    /** Records the nonce; false if this client already used it on this path. An exception fails the request. */
+    /** Records the nonce; false if this caller already used it on this path. An exception fails the request. */
     boolean take(String client, String path, String nonce);
 
     /** Like {@link #take} for a read-only request, whose nonce a service may store more cheaply. */

@@ -13,7 +13,7 @@ public final class ProblemException extends RuntimeException {
     private final @Nullable Duration retryAfter;
 
     /**
-     * Without a Retry-After header.
+     * Creates a problem whose response has no Retry-After header.
      *
      * @param detail a sentence that names the field and the fix
      */
@@ -21,7 +21,7 @@ public final class ProblemException extends RuntimeException {
         this(code, detail, null);
     }
 
-    /** With the time after which a retry may succeed; null if it never will. */
+    /** Creates a problem whose response has this Retry-After; null if a retry will not help. */
     public ProblemException(ProblemCode code, String detail, @Nullable Duration retryAfter) {
         super(code.word() + ": " + detail);
         this.problem = code.with(detail);

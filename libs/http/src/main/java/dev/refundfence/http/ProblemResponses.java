@@ -47,7 +47,7 @@ public abstract class ProblemResponses {
                 wrong.getHeaders());
     }
 
-    /** These surface late: Tomcat parses the query on first use, and Spring converts a variable when it calls the handler. */
+    /** A malformed query or path variable. Tomcat and Spring notice these only when the handler is called. */
     @ExceptionHandler({
         InvalidParameterException.class,
         ServletRequestBindingException.class,

@@ -11,23 +11,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates a request with three checks, in this order: a valid and current signature, the client's limits, and an unused {@link RequestNonce}.
- * A request with one of the {@link Keys} has only the limits to pass. Idempotency keys are handled later, only for requests that pass.
+ * Authenticates a request with three checks, in this order: a valid and current signature, the caller's limits, and an
+ * unused {@link RequestNonce}. A request with a bearer key has only the limits to pass. Idempotency keys are handled
+ * later, only for requests that pass.
  */
 public record RequestAuthenticator(
             SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock, Keys keys) {
 
-    /** Knows a client by a key that it sends in place of a signature. */
+    /** Identifies a caller by a bearer key, which it sends instead of a signature. */
     public interface Keys {
-        /** Every request must be signed. */
+        /** Accepts no bearer key, so every request must be signed. */
         Keys NONE = request -> null;
 
-        /** The client's scope; null if the request has no key. Throws a {@link ProblemException} for a key that is refused. */
+        /** The caller's name; null if the request has no key. Throws a {@link ProblemException} for a refused key. */
         @Nullable
         String clientOf(HttpServletRequest request);
     }
 
-    /** {@code nonce}: still to be taken; null if the request has a key in place of a signature. */
+    /** The authenticated caller. {@code nonce} is not recorded yet, and is null if the request has a bearer key. */
     record Sender(String client, @Nullable RequestNonce nonce) {}
 
     /** Throws a {@link ProblemException} if it refuses. {@code body} is the raw body, empty if there is none, and null for a {@link CsvBody}. */
@@ -46,7 +47,7 @@ public record RequestAuthenticator(
             case Verdict.Refused refused ->
                 throw new ProblemException(RequestProblem.of(refused.why()), refused.advice());
             case Verdict.Verified verified -> {
-                // Before the nonce, which is a write: one client must not overload the shared database.
+                // Check the limits before the nonce is written, so that one caller cannot overload the shared database.
                 limits.admit(verified.keyId(), request);
                 Nonces seen = isRead(request) ? nonces::takeForRead : nonces;
                 yield new Sender(verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));

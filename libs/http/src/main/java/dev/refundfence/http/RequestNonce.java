@@ -6,7 +6,7 @@ package dev.refundfence.http;
  */
 public record RequestNonce(String client, String path, String value, Nonces nonces) {
 
-    /** Records it by itself. Throws a {@link ProblemException} if the request is a replay. */
+    /** Records the nonce in a transaction of its own. Throws a {@link ProblemException} if the request is a replay. */
     public void take() {
         if (!nonces.take(client, path, value)) {
             throw new ProblemException(

@@ -10,7 +10,7 @@ import org.springframework.http.MediaType;
 /** Reads the body of a request. Every method throws a {@link ProblemException} for a refused one. Thread-safe. */
 public final class RequestReader {
 
-    /** Far above any legitimate body. */
+    /** The size limit of a JSON body, far above any legitimate one. */
     public static final int MAX_BODY_BYTES = 64 * 1024;
 
     private RequestReader() {}

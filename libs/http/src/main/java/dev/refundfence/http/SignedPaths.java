@@ -20,19 +20,21 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Authenticates every request under one path before its controller runs. A controller takes the client's scope as
- * {@code @RequestAttribute(CLIENT)}, the key as {@code @RequestHeader(KEY)}, and the body as Swagger's {@link RequestBody}: Spring's own
- * annotation would parse it leniently, and could not read the bytes again. A body of the type {@link CsvBody} is left for the controller to read.
+ * Authenticates every request under one path before its controller runs. A controller takes the caller's name as
+ * {@code @RequestAttribute(CLIENT)}, the key as {@code @RequestHeader(KEY)}, and the body as Swagger's
+ * {@link RequestBody}: Spring's own annotation would parse it leniently, and could not read the bytes again. A body of
+ * the type {@link CsvBody} is left for the controller to read.
  *
- * <p>The order of checks is visible to clients: path and method, size, media type, signature, the client's limits, replay, query, key,
- * body. Cheap and permanent failures come first. A refusal is a {@link ProblemException}. Thread-safe.
+ * <p>The order of checks is visible to clients: path and method, size, media type, signature, the client's limits,
+ * replay, query, key, body. Cheap and permanent failures come first. A refusal is a {@link ProblemException}.
+ * Thread-safe.
  */
 public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, HandlerMethodArgumentResolver {
 
-    /** The request attribute with the authenticated client's scope. */
+    /** The request attribute with the authenticated caller's name. */
     public static final String CLIENT = "refundfence.client";
 
-    /** The header that names a request's business fact. */
+    /** The header with the caller's key for one operation, which is the same in every retry. */
     public static final String KEY = "Idempotency-Key";
 
     /** The request attribute with the {@link RequestNonce}, for a controller that records it itself. Absent for a bearer key. */
@@ -51,7 +53,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
-        // After the others, one of which may choose the connections that the nonce is stored with.
+        // Run after the other interceptors, one of which may choose the connection pool that stores the nonce.
         registry.addInterceptor(this).addPathPatterns(pattern).order(1);
     }
 

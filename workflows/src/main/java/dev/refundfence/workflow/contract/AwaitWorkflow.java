@@ -5,11 +5,16 @@ import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for a refund by reading its row. It is not attached to the refund's own run, which may be terminated and replaced at any time. */
+/**
+ * Waits until a refund has closed, by polling its row. It does not wait for the refund's own workflow run, which may be
+ * terminated and replaced at any time.
+ */
 @WorkflowInterface
 public interface AwaitWorkflow {
 
-    /** Returns {@link StatusWorkflow.StatusActivity#summary} once the refund is closed or unknown, or the time is over. */
+    /**
+     * Returns {@link StatusWorkflow.StatusActivity#summary} once the refund is closed or not found, or at the time-out.
+     */
     @WorkflowMethod
     @Nullable
     String await(StatusOrder order);

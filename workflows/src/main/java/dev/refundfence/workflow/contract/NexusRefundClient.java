@@ -39,11 +39,12 @@ public final class NexusRefundClient implements RefundClient {
     private final SignedOrders orders;
 
     /**
-     * Creates a client that signs every order.
+     * Creates a client that signs every request.
      *
      * @param endpoint the Nexus endpoint whose target is the refund workers' task queue
      * @param scope the caller's name in the service's settings
-     * @param secret one of {@code refunds.clients.<scope>.secrets}; take it from the worker's settings, never from the workflow's input
+     * @param secret one of {@code refunds.clients.<scope>.secrets}; take it from the worker's settings, never from the
+     *     workflow's input
      */
     public NexusRefundClient(String endpoint, String scope, String secret) {
         var options = NexusServiceOptions.newBuilder().setEndpoint(endpoint);
@@ -57,7 +58,7 @@ public final class NexusRefundClient implements RefundClient {
         this.orders = new SignedOrders(scope, secret);
     }
 
-    /** Waits out an outage of the provider, as every call waits out one of the service. */
+    /** Registers the payment. If its provider must be asked and is unavailable, retries until the provider answers. */
     @Override
     public Registration register(NewPayment payment) {
         return orders.register(payment, (order, parsed) -> registerUntilAnswered(order));
@@ -114,11 +115,11 @@ public final class NexusRefundClient implements RefundClient {
         return orders.question(key, Workflow.randomUUID().toString(), waitMs);
     }
 
-    /** Asks again if the answer is not genuine. That also happens when the worker's secret is replaced during a wait. */
+    /** Asks again if the answer's signature is wrong. That also happens if the secret is replaced during a wait. */
     private Optional<Refund> read(StatusOrder question, Supplier<@Nullable String> operation) {
         for (int tries = 0; tries < TRIES; tries++) {
             String summary = call(operation);
-            // Recorded, so that a replay with a newer secret takes the same way.
+            // The check is a side effect, so that a replay with a newer secret takes the same branch.
             if (summary == null || Workflow.sideEffect(Boolean.class, () -> orders.isGenuine(summary, question))) {
                 return orders.refund(summary, OrderSigner::documentOf);
             }

@@ -31,7 +31,7 @@ public final class OrderSigner {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     private static final SecureRandom RANDOM = new SecureRandom();
-    // Writes maps as RFC 8785 does, which callers in other languages can reproduce.
+    // Writes canonical JSON as in RFC 8785, which callers in other languages can reproduce.
     private static final ObjectMapper JSON = RefundDataConverter.mapper()
             .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
@@ -61,22 +61,24 @@ public final class OrderSigner {
         return sign("cancel", refund.scope().value(), refund.operationKey().value());
     }
 
-    /** The signature that asks for a refund's status. The request's nonce makes the signature, and so the key of the answer, unique. */
+    /**
+     * The signature that asks for a refund's status. The request's nonce makes it unique, so an old answer is useless.
+     */
     public String status(StatusOrder order) {
         return sign("status", withoutSignature(order));
     }
 
-    /** The answer to the question with that signature: its MAC, a colon, and the refund's document. */
+    /** The signed answer to the status request with that signature: a MAC, a colon, and the refund's JSON. */
     public String summary(String document, String signature) {
         return sign("summary", signature, document) + ":" + document;
     }
 
-    /** The document in a {@link #summary}, which is not verified. */
+    /** The refund's JSON in the result of {@link #summary}. The MAC is not verified. */
     public static String documentOf(String summary) {
         return summary.substring(summary.indexOf(':') + 1);
     }
 
-    /** The order as it may cross Temporal: signed, with reason and metadata encrypted. */
+    /** The request as it is sent through Temporal: signed, with reason and metadata encrypted. */
     RefundOrder protect(RefundOrder order) {
         String signature = refund(order);
         RefundOrder signed = order.signed(signature);
@@ -85,7 +87,7 @@ public final class OrderSigner {
                 : signed;
     }
 
-    /** The order with its reason and metadata; empty unless they were encrypted for this order with this secret. */
+    /** The request with reason and metadata in plain text; empty unless this secret encrypted them for this request. */
     public Optional<RefundOrder> decrypt(RefundOrder order) {
         String json = decrypt(String.valueOf(order.encryptedText()), String.valueOf(order.signature()))
                 .orElse("null");
@@ -97,7 +99,7 @@ public final class OrderSigner {
         }
     }
 
-    /** Empty if the text is damaged, or was not encrypted with this secret for the order with that signature. */
+    /** Empty if the text is damaged, or was not encrypted with this secret for the request with that signature. */
     Optional<String> decrypt(String encrypted, String signature) {
         try {
             byte[] both = Base64.getDecoder().decode(encrypted);
@@ -112,7 +114,7 @@ public final class OrderSigner {
         }
     }
 
-    /** Encrypts a text for the order with that signature: AES-256-GCM, written as base64 of nonce and ciphertext. */
+    /** Encrypts a text for the request with that signature: AES-256-GCM, written as base64 of nonce and ciphertext. */
     public String encrypt(String text, String signature) {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
@@ -129,7 +131,7 @@ public final class OrderSigner {
         }
     }
 
-    // One key per order, so that a ciphertext cannot be moved to another order.
+    // The key is derived from the request's signature, so that a ciphertext cannot be moved to another request.
     private Cipher cipher(int mode, String signature, byte[] nonce) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(
@@ -153,7 +155,8 @@ public final class OrderSigner {
         }
     }
 
-    // Neither JSON nor a valid key contains a line feed, and no signed HTTP request begins with this first line.
+    // The fields cannot run into each other, because neither JSON nor a valid key contains a line feed. The first line
+    // keeps this signature from being valid for an HTTP request.
     private String sign(String... fields) {
         String text = "refund-fence order v1\n" + String.join("\n", fields);
         return HexFormat.of().formatHex(secret.sign(text));

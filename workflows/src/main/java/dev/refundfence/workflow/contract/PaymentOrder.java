@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param scope the caller; {@code a-z 0-9 -}, at most 64 characters
  * @param paymentId the caller's own id of the payment
  * @param provider the provider's name, as the refund workers are configured for it
- * @param providerAccount the merchant account that it was taken with; null for the one that is configured now, which then stays
+ * @param providerAccount the merchant account that it was taken with; null stores the one that is configured now
  * @param providerPaymentId the provider's id of the payment
  * @param capturedMinor integer minor units, more than zero; null, like {@code currency}, if the provider is to be asked
  * @param currency upper-case ISO 4217 code
@@ -30,7 +30,7 @@ public record PaymentOrder(
         @Nullable List<EarlierRefund> earlierRefunds,
         @Nullable String signature) {
 
-    /** Without earlier refunds, and not signed yet. */
+    /** Creates an unsigned registration without earlier refunds. */
     public PaymentOrder(
             String scope,
             String paymentId,

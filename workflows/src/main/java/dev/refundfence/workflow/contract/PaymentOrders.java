@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the format of payment orders. Thread-safe. */
+/** Validates the format of payment registrations. Thread-safe. */
 public final class PaymentOrders {
 
     // The lengths are the columns' widths. Only characters that are safe in logs and terminals are allowed.
@@ -25,7 +25,7 @@ public final class PaymentOrders {
     /** The most earlier refunds of one payment. The payment stays locked while they are stored. */
     public static final int MOST_EARLIER_REFUNDS = 500;
 
-    // Older than any payment that a provider still refunds, and so a mistake such as a zero or a wrong unit.
+    // An earlier date of a refund is a mistake, such as a zero timestamp or a wrong unit.
     private static final Instant EARLIEST_REFUND = Instant.parse("2000-01-01T00:00:00Z");
 
     private PaymentOrders() {}
@@ -51,7 +51,7 @@ public final class PaymentOrders {
         return error != null ? error : new Parsed(request(order));
     }
 
-    /** The order that a request came from, not signed. */
+    /** Converts a validated registration back to its unsigned wire form. */
     public static PaymentOrder of(PaymentRequest request) {
         Money captured = request.captured();
         return new PaymentOrder(
@@ -132,7 +132,7 @@ public final class PaymentOrders {
         return null;
     }
 
-    /** Adds the refund's key and id to those of the entries before it. */
+    /** The entry's error, or null. Adds its key and id to the sets, to find duplicates among the entries. */
     private static @Nullable String checkEarlierRefund(EarlierRefund refund, Set<String> keys, Set<String> ids) {
         String key = refund.operationKey();
         String id = refund.providerRefundId();
@@ -145,7 +145,7 @@ public final class PaymentOrders {
         if (key != null && !OperationKey.isValid(key)) {
             return ".operation_key must be " + OperationKey.RULE + ", or be left out";
         }
-        // Our own names of refunds without an id have a colon, and no provider's id has.
+        // No provider's id has a colon. It is reserved for the names that we give to refunds without an id.
         if (id != null && (!PROVIDERS_ID.matcher(id).matches() || id.contains(":"))) {
             return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be left out";
         }
@@ -161,7 +161,7 @@ public final class PaymentOrders {
         return new Refused(RefusalCode.BODY_INVALID, message);
     }
 
-    // An order is read from JSON, so any field can be null despite its declared type.
+    // The request is read from JSON, so any field can be null despite its declared type.
     private static boolean isMissing(@Nullable Object field) {
         return field == null;
     }

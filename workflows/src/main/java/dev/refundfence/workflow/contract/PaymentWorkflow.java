@@ -9,8 +9,8 @@ import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers one payment. Each request starts its own run (see {@link WorkflowIds#newOf}), because an earlier run would return an
- * earlier order's result. The database detects repeats.
+ * Registers one payment. Each request starts its own run (see {@link WorkflowIds#newOf}), because an earlier run would
+ * return an earlier request's result. The database detects repeats.
  */
 @WorkflowInterface
 public interface PaymentWorkflow {
@@ -40,7 +40,7 @@ public interface PaymentWorkflow {
     record RegisterResult(
             String answer, @Nullable String code, @Nullable String message) {
 
-        /** Stored now. */
+        /** The payment was stored by this request. */
         public static final String REGISTERED = "registered";
 
         /** The payment was registered before. A higher amount and further earlier refunds have been added to it. */
@@ -49,12 +49,12 @@ public interface PaymentWorkflow {
         /** Nothing was stored. */
         public static final String REFUSED = "refused";
 
-        /** Stored now, or before. */
+        /** The result {@link #REGISTERED} or {@link #SAME}. */
         public static RegisterResult of(String answer) {
             return new RegisterResult(answer, null, null);
         }
 
-        /** Not stored. {@code message} names the field and the fix. */
+        /** A refusal, which stores nothing. {@code message} names the field and the fix. */
         public static RegisterResult refused(RefusalCode code, String message) {
             return new RegisterResult(REFUSED, code.word(), message);
         }

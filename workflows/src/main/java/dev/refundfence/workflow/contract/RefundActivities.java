@@ -16,18 +16,20 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The steps of a refund, run as local activities. Temporal may run any of them twice or late: each is idempotent or checks the
- * fence. The four writes are one transaction, {@code FencedWrites.write}, which decides from the stored evidence. Their names only
- * show the expected decision in Temporal's UI.
+ * The steps of a refund, run as local activities. Temporal may run any of them twice or late, so each is idempotent or
+ * checks the {@link Fence}.
+ *
+ * <p>The steps complete, reschedule, fail and manualReview all run the same transaction, {@code FencedWrites.write},
+ * which decides from the stored evidence. Their names only show the expected decision in Temporal's UI.
  */
 @ActivityInterface
 public interface RefundActivities {
 
-    /** Stores the order and reserves its amount, or returns what is already stored. */
+    /** Stores the refund request and reserves its amount, or returns what is already stored. */
     @ActivityMethod(name = "accept")
     AcceptAnswer accept(RefundOrder order);
 
-    /** Cancels a refund that was never sent. {@code stored} only names it, see {@link RefundOrder#stored}. */
+    /** Cancels a refund that was never sent. The request has only its key and a signature. */
     @ActivityMethod(name = "cancel")
     CancelAnswer cancel(RefundOrder stored);
 
@@ -35,11 +37,13 @@ public interface RefundActivities {
     @ActivityMethod(name = "replaceRun")
     void replaceRun();
 
-    /** Increments the attempt if a call is due and admitted. {@code claimId}: random, and the same in every retry. */
+    /**
+     * Claims the refund for one call, if that is due and has its turn. {@code claimId}: random, the same in retries.
+     */
     @ActivityMethod(name = "claim")
     ClaimAnswer claim(RefundKey key, UUID claimId);
 
-    /** Sends the refund to the provider, if the fence still holds and this claim has not called yet. {@code permits}: from the claim. */
+    /** Sends the refund to the provider, if the claim is still the newest and has made no call yet. */
     @ActivityMethod(name = "send")
     CallReport send(Fence fence, Permits permits);
 
@@ -47,19 +51,19 @@ public interface RefundActivities {
     @ActivityMethod(name = "reconcile")
     CallReport reconcile(Fence fence, Permits permits);
 
-    /** The write, expected to book the refund. */
+    /** Writes the decision, which is expected to record the refund as paid. */
     @ActivityMethod(name = "complete")
     WriteAnswer complete(Fence fence);
 
-    /** The write, expected to release the claim until the next call is due. */
+    /** Writes the decision, which is expected to release the claim until the next call is due. */
     @ActivityMethod(name = "reschedule")
     WriteAnswer reschedule(Fence fence);
 
-    /** The write, expected to book that no money moved, or that it came back. */
+    /** Writes the decision, which is expected to record that no money moved. */
     @ActivityMethod(name = "fail")
     WriteAnswer fail(Fence fence);
 
-    /** The write, expected to open a review. */
+    /** Writes the decision, which is expected to put the refund into manual review. */
     @ActivityMethod(name = "manualReview")
     WriteAnswer manualReview(Fence fence);
 
@@ -68,7 +72,9 @@ public interface RefundActivities {
         /** A call must begin this soon after its claim, so that a stalled worker cannot exceed the rate limit with a burst. */
         public static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
 
-        /** When the workflow continues without the call's result. A call ends within its lease, and storing the reply may take 20 s more. */
+        /**
+         * The time-out of a call's activity. The call ends within the lease, and storing its reply may take 20 s more.
+         */
         public static Duration startToClose(Duration lease) {
             return Collections.max(List.of(Duration.ofSeconds(60), lease.plusSeconds(25)));
         }

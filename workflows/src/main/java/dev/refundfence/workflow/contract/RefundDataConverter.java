@@ -24,11 +24,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workers' data converter: plain JSON that is readable in the UI. What an order service sends and receives has no sealed
+ * The workers' data converter: plain JSON that is readable in the UI. What a caller sends and receives has no sealed
  * types, so it can keep Temporal's default converter.
  *
- * <p>Unknown properties are ignored, because records may gain fields while a refund waits for weeks. The records that clients
- * read are also annotated for this, because Temporal's default converter rejects unknown properties.
+ * <p>Unknown properties are ignored, because records may gain fields while a refund waits for weeks. The records that
+ * clients read are also annotated for this, because Temporal's default converter rejects unknown properties.
  */
 public final class RefundDataConverter {
 
@@ -51,7 +51,9 @@ public final class RefundDataConverter {
         return mapper;
     }
 
-    /** Reads a malformed order as null, which the workflow refuses. An exception would fail its first task for ever. */
+    /**
+     * Reads a malformed request as null, which the workflow refuses. An exception would fail its first task for ever.
+     */
     private static final class Json extends JacksonJsonPayloadConverter {
         Json() {
             super(mapper());

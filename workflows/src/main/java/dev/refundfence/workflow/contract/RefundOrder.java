@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A caller's refund request as it crosses Temporal, not yet validated. Acceptance validates it, so a malformed order gives a
- * refusal and never a failed workflow. Everything but reason and metadata is readable in the Temporal UI.
+ * A caller's refund request as it crosses Temporal, not yet validated. Acceptance validates it, so a malformed request
+ * gives a refusal and never a failed workflow. Everything but reason and metadata is readable in the Temporal UI.
  *
  * @param scope the caller; {@code a-z 0-9 -}, at most 64 characters
  * @param operationKey the idempotency key, created when the refund was decided and stored before the first request
@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param reason the caller's free text; null if none
  * @param metadata the caller's labels; null means none
  * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
- * @param payment the payment, to be registered first; null if it is registered already. It has this order's scope and payment id, and no
- *     signature of its own
+ * @param payment the payment, to be registered first; null if it is registered already. It has this request's caller
+ *     and payment id, and no signature of its own
  * @param signature see {@link OrderSigner}; {@link TemporalRefundClient} adds it; null if unsigned
- * @param encryptedText reason and metadata on their way through Temporal; {@link TemporalRefundClient} sets it; else null
+ * @param encryptedText reason and metadata on their way through Temporal; {@link TemporalRefundClient} sets it; else
+ *     null
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RefundOrder(
@@ -35,7 +36,7 @@ public record RefundOrder(
         @Nullable String signature,
         @Nullable String encryptedText) {
 
-    /** Not bulk, and not signed yet. */
+    /** Creates an unsigned request for a single refund of a registered payment. */
     public RefundOrder(
             String scope,
             String operationKey,
@@ -83,13 +84,13 @@ public record RefundOrder(
         return reason != null || (metadata != null && !metadata.isEmpty());
     }
 
-    /** An order without reason or metadata. */
+    /** Creates an unsigned request without reason or metadata. */
     public static RefundOrder of(
             String scope, String operationKey, String paymentId, long amountMinor, String currency) {
         return new RefundOrder(scope, operationKey, paymentId, amountMinor, currency, null, null);
     }
 
-    /** An order that only names a refund. It starts the run of a stored refund, or cancels that refund. */
+    /** A request that has only the refund's key. It starts the workflow of a stored refund, or cancels that refund. */
     public static RefundOrder stored(String scope, String operationKey) {
         return of(scope, operationKey, "", 0, "");
     }

@@ -12,7 +12,7 @@ import dev.refundfence.refund.RefusalCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Validates and converts refund orders. Thread-safe. */
+/** Validates refund requests as they arrive, and converts them from and to their wire form. Thread-safe. */
 public final class RefundOrders {
 
     /** The maximum length of a reason, in characters. */
@@ -54,7 +54,7 @@ public final class RefundOrders {
                 : new Parsed(request(order, ((PaymentOrders.Parsed) parsed).request()));
     }
 
-    /** The order that a request came from. */
+    /** Converts a validated request back to its unsigned wire form. */
     public static RefundOrder of(RefundRequest request) {
         Extras extras = request.extras();
         return new RefundOrder(
@@ -71,13 +71,13 @@ public final class RefundOrders {
                 null);
     }
 
-    /** The key of an order made by {@link RefundOrder#stored}; null for any other order, and for a malformed key. */
+    /** The key of a request made by {@link RefundOrder#stored}; null for a full request, and for a malformed key. */
     public static @Nullable RefundKey storedKey(RefundOrder order) {
         boolean onlyNames = order.signed(null).equals(RefundOrder.stored(order.scope(), order.operationKey()));
         return onlyNames && checkKey(order) == null ? key(order) : null;
     }
 
-    /** Describes any order, even a malformed one: {@code 12.50 EUR of pay-1001}, or the key if it only names a refund. */
+    /** Describes even a malformed request: {@code 12.50 EUR of pay-1001}, or its key if it has nothing else. */
     public static String describe(RefundOrder order) {
         return storedKey(order) == null
                 ? amount(order) + " of " + order.paymentId()
@@ -136,7 +136,7 @@ public final class RefundOrders {
         return new Refused(RefusalCode.BODY_INVALID, message);
     }
 
-    // An order is read from JSON, so any field can be null despite its declared type.
+    // The request is read from JSON, so any field can be null despite its declared type.
     private static boolean isMissing(@Nullable Object field) {
         return field == null;
     }

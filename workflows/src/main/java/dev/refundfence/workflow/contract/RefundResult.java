@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a workflow ended.
  *
- * @param state {@code succeeded}, {@code failed}, {@code returned} or {@code cancelled}; {@code refused} if nothing was stored;
- *     {@code conflict} if the key belongs to a different order
+ * @param state {@code succeeded}, {@code failed}, {@code returned} or {@code cancelled}; {@code refused} if nothing was
+ *     stored; {@code conflict} if the key belongs to a different refund
  * @param providerRefundId the provider's id; null unless the money moved
  * @param code the refusal's or the provider's code; null unless it failed or was refused
  */
@@ -20,9 +20,9 @@ public record RefundResult(
     /** The state if this caller has no such refund. */
     public static final String NOT_FOUND = "not_found";
 
-    /** The state of an order that was refused and not stored. */
+    /** The state of a request that was refused and not stored. */
     public static final String REFUSED = "refused";
 
-    /** The state of an order whose key was already used for a different refund. */
+    /** The state of a request whose key was already used for a different refund. */
     public static final String CONFLICT = "conflict";
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RefundRuns {
 
-    // A run takes milliseconds to close, so more failures than this have another cause.
+    // Retries of an update that hit a closing run. Closing takes milliseconds, so more failures have another cause.
     private static final int TRIES = 8;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
     private static final Duration BETWEEN_RUNS = Duration.ofSeconds(1);
@@ -72,14 +72,14 @@ final class RefundRuns {
         WorkflowOptions options = WorkflowOptions.newBuilder()
                 .setTaskQueue(TaskQueues.REFUNDS)
                 .setWorkflowId(WorkflowIds.ofStatus(key, String.valueOf(order.nonce())))
-                // Otherwise the questions of an outage would pile up, and delay the refunds after it.
+                // Without a time-out, status requests would pile up during an outage, and delay the refunds after it.
                 .setWorkflowExecutionTimeout(timeout.plusSeconds(1))
                 .setStaticSummary("STATUS of " + key)
                 .build();
         return runOnce(client.newWorkflowStub(StatusWorkflow.class, options), order, String.class);
     }
 
-    /** Returns when the open run has ended, or a new one if none is open, or after {@code atMost}. */
+    /** Waits until the refund's run has ended, or for {@code atMost}. Starts a run if none is open. */
     void awaitEnd(RefundKey key, Duration atMost) {
         RefundOrder stored = stored(key);
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
@@ -87,7 +87,7 @@ final class RefundRuns {
         try {
             var unused = startAndAwait(WorkflowStub.fromTyped(refund), stored, RefundResult.class, deadline);
         } catch (TimeoutException | WorkflowException | StatusRuntimeException notEnded) {
-            // The status that is read next reports a fault that lasts.
+            // Not rethrown: the client reads the refund's status next, and that read reports a lasting failure.
             deadline.pause(BETWEEN_RUNS);
         }
     }
@@ -120,7 +120,8 @@ final class RefundRuns {
     private <R> R sendUpdate(Function<String, WorkflowUpdateHandle<R>> request) {
         Deadline deadline = Deadline.of(timeout);
         for (int tries = 1; ; tries++) {
-            // Always new: for a known id Temporal returns its recorded result, and the database is not asked.
+            // Each try has a new update id. For a known id, Temporal would return its recorded result without asking
+            // the database.
             String id = UUID.randomUUID().toString();
             try {
                 return whenConnected(
@@ -145,8 +146,8 @@ final class RefundRuns {
         });
     }
 
-    // Before its first request the SDK reads the server's capabilities, and gives up on that after five seconds. It
-    // caches them.
+    // The SDK reads the server's capabilities before its first request, and gives up on that after five seconds. So
+    // wait for them here, within our own deadline. Once read, they are cached.
     private boolean isUnreachable() {
         try {
             var unused =
@@ -166,8 +167,9 @@ final class RefundRuns {
         return new NoAnswerException("no answer through Temporal: " + what, cause);
     }
 
-    // The server reports this in three ways: the run closed before the update began, or while it waited, or a signal
-    // arrived while the run was closing, so that its task failed.
+    // Whether the update failed because the run was closing. The server reports that in three ways: the run closed
+    // before the update began, or while it waited, or a signal arrived while the run was closing, so that its task
+    // failed.
     private static boolean hitClosingRun(WorkflowException e) {
         boolean closedWhileWaiting = e.getCause() instanceof ApplicationFailure failure
                 && "AcceptedUpdateCompletedWorkflow".equals(failure.getType());
@@ -178,7 +180,7 @@ final class RefundRuns {
     private static <R> UpdateOptions<R> update(String id) {
         return UpdateOptions.<R>newBuilder()
                 .setUpdateId(id)
-                // Not COMPLETED: that wait would not end while the database is unavailable.
+                // Wait only for ACCEPTED here: a wait for COMPLETED would not end while the database is unavailable.
                 .setWaitForStage(WorkflowUpdateStage.ACCEPTED)
                 .build();
     }
@@ -213,7 +215,8 @@ final class RefundRuns {
             Context.CancellableContext context = Context.current().withCancellation();
             CompletableFuture<Object> done = new CompletableFuture<>();
             var unused = done.orTimeout(Math.max(0, leftNanos()), TimeUnit.NANOSECONDS)
-                    // No cause: the SDK would take a time-out for that of one request, and retry.
+                    // Cancel without a cause. The SDK would take a TimeoutException for one request's time-out, and
+                    // retry.
                     .whenComplete((nothing, late) -> context.cancel(null));
             Context before = context.attach();
             try {

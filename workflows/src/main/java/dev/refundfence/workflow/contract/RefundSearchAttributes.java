@@ -15,7 +15,7 @@ public final class RefundSearchAttributes {
     /** The provider's name. */
     public static final SearchAttributeKey<String> PROVIDER = SearchAttributeKey.forKeyword("RefundProvider");
 
-    /** The caller. */
+    /** The name of the caller that asked for the refund. */
     public static final SearchAttributeKey<String> SCOPE = SearchAttributeKey.forKeyword("RefundScope");
 
     /** The caller's own id of the payment. */
@@ -24,13 +24,13 @@ public final class RefundSearchAttributes {
     /** Why the refund is in review. */
     public static final SearchAttributeKey<String> REVIEW_REASON = SearchAttributeKey.forKeyword("RefundReviewReason");
 
-    /** The newest claim that the workflow knows of. */
+    /** The refund's attempt (the number of its newest claim), as the workflow last read it. */
     public static final SearchAttributeKey<Long> ATTEMPT = SearchAttributeKey.forLong("RefundAttempt");
 
     /** The amount in minor units. */
     public static final SearchAttributeKey<Long> AMOUNT_MINOR = SearchAttributeKey.forLong("RefundAmountMinor");
 
-    /** The id of its batch; unset for a single refund. */
+    /** The id of the refund's batch; unset if it has none. */
     public static final SearchAttributeKey<Long> BATCH = SearchAttributeKey.forLong("RefundBatch");
 
     /** All of them, for registering them in a namespace. */

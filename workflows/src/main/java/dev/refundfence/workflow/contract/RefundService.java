@@ -9,8 +9,8 @@ import io.nexusrpc.Service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Nexus service, for callers that are workflows in another namespace. {@link NexusRefundClient} calls it. Every order is signed,
- * and every operation may be repeated.
+ * The Nexus service, for callers that are workflows in another namespace. {@link NexusRefundClient} calls it. Every
+ * request is signed, and every operation may be repeated.
  */
 @Service(name = "refunds")
 public interface RefundService {
@@ -23,16 +23,19 @@ public interface RefundService {
     @Operation
     AcceptResult request(RefundOrder order);
 
-    /** See {@link StatusWorkflow.StatusActivity#summary}. */
+    /** Returns the refund's signed status: see {@link StatusWorkflow.StatusActivity#summary}. */
     @Operation
     @Nullable
     String status(StatusOrder order);
 
-    /** Cancels a refund. The order only names it, see {@link RefundOrder#stored}. */
+    /** Cancels a refund. The request has only its key and a signature: see {@link RefundOrder#stored}. */
     @Operation
     CancelResult cancel(RefundOrder stored);
 
-    /** See {@link AwaitWorkflow}. A request to cancel this operation is ignored, so cancel it with the type {@code ABANDON}. */
+    /**
+     * Waits until the refund has closed: see {@link AwaitWorkflow}. A request to cancel this operation is ignored, so
+     * cancel it with the type {@code ABANDON}.
+     */
     @Operation
     @Nullable
     String await(StatusOrder order);

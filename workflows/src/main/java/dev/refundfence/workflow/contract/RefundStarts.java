@@ -15,11 +15,11 @@ import java.util.Map;
 /** Starts and wakes a refund's workflow, for {@link TemporalRefundClient} and the dispatcher. */
 public final class RefundStarts {
 
-    /** What Temporal's UI shows after its own cancel request. */
+    /** What Temporal's UI shows after somebody has cancelled the workflow instead of the refund. */
     public static final String CANCEL_REFUSED =
             "Cancel refused: cancelling a workflow does not stop its refund. ./refunds cancel KEY does, until it is sent.";
 
-    // The memo's entries can be read while no worker runs, unlike current details.
+    // The keys of the workflow's memo, which the UI can show even while no worker runs.
     private static final String MEMO_REFUND = "refund";
     private static final String MEMO_NOW = "now";
 
@@ -68,7 +68,10 @@ public final class RefundStarts {
         var unused = client.signalWithStart(signalWithStart);
     }
 
-    /** Starts the run of a refund that probably has none, or else wakes the open run. A free worker of {@code client} gets the first workflow task directly. */
+    /**
+     * Starts the refund's run, or wakes it if one is open. With Temporal's eager start, a free worker of {@code client}
+     * gets the first workflow task directly, without polling.
+     */
     public static void startEagerly(WorkflowClient client, RefundRequest request) {
         if (!start(client, request, true)) {
             wake(client, request);

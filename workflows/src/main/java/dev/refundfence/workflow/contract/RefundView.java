@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state the state; {@code unaccepted} until acceptance has finished, {@code refused} if nothing was stored
  * @param nextAction what comes next; null when nothing does
- * @param attempt the newest claim this run knows of
+ * @param attempt the number of the newest claim that this run knows of
  * @param reason why it waits, is in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
  */

@@ -17,10 +17,11 @@ public interface RefundWorkflow {
     RefundResult run(RefundOrder order);
 
     /**
-     * Stores the order, or returns what is already stored. Sent as update-with-start, with a new update id each time: for a
-     * known id Temporal returns its recorded result, although the database may have lost the refund since.
+     * Stores the refund request, or returns what is already stored. Sent as update-with-start, with a new update id
+     * each time: for a known id Temporal returns its recorded result, although the database may have lost the refund
+     * since.
      *
-     * @param order may differ from the order that started the run
+     * @param order may differ from the request that started the run
      */
     @UpdateMethod(name = "accept", description = "Stores the order, or answers what was stored before.")
     AcceptResult accept(RefundOrder order);
@@ -66,10 +67,10 @@ public interface RefundWorkflow {
         /** The key was already used for a different request. */
         public static final String CONFLICT = "conflict";
 
-        /** See {@code code} for the reason. */
+        /** The request is refused, and {@code code} says why. */
         public static final String REFUSED = "refused";
 
-        /** This result as a request should see it that did not cause it. */
+        /** This result for an identical request that shared the update: "accepted" becomes "already_accepted". */
         AcceptResult asRepeat() {
             return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message) : this;
         }

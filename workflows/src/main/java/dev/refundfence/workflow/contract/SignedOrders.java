@@ -24,7 +24,7 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Signs one caller's orders and reads their results, whichever way they cross Temporal. Thread-safe. */
+/** Signs one caller's requests and converts their results, for both the Temporal and the Nexus client. Thread-safe. */
 final class SignedOrders {
 
     private final Scope scope;
@@ -78,7 +78,7 @@ final class SignedOrders {
                 payment.earlierRefunds());
     }
 
-    /** {@code send} gets the signature. */
+    /** Signs the cancellation, and passes the refund's key and the signature to {@code send}. */
     Cancellation cancel(String key, BiFunction<RefundKey, String, CancelResult> send) {
         RefundKey refund = key(key);
         CancelResult result = send.apply(refund, signer.cancel(refund));
@@ -94,7 +94,7 @@ final class SignedOrders {
         };
     }
 
-    /** {@code waitMs}: see {@link StatusOrder#waitMs}. Throws an {@link IllegalArgumentException} if the key is malformed. */
+    /** A signed status request. Throws an {@link IllegalArgumentException} if the key is malformed. */
     StatusOrder question(String key, String nonce, long waitMs) {
         var unsigned = new StatusOrder(scope.value(), new OperationKey(key).value(), nonce, waitMs, null);
         return new StatusOrder(scope.value(), key, nonce, waitMs, signer.status(unsigned));
@@ -111,7 +111,7 @@ final class SignedOrders {
                 expected.getBytes(StandardCharsets.UTF_8), summary.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Reads the answer to a question. {@code document} makes the refund's document of it. */
+    /** Parses the answer to a status request. {@code document} extracts or decrypts the refund's JSON from it. */
     Optional<Refund> refund(@Nullable String answer, UnaryOperator<String> document) {
         if (answer == null) {
             throw new CredentialsRefusedException(scope.value(), "signature_invalid");
@@ -121,7 +121,7 @@ final class SignedOrders {
                 .map(Refund::fromJson);
     }
 
-    /** Returns a refusal's code, unless it is about the signature. */
+    /** Returns a refusal's code, or throws if the refusal is about the signature. */
     private String codeUnlessBadSignature(@Nullable String code) {
         String word = String.valueOf(code);
         if (word.startsWith("signature_")) {

@@ -8,15 +8,15 @@ import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one refund from the database. The result is encrypted for this one question, so that other users of the namespace can
- * neither read the caller's reason and metadata, nor pass a false or an older status off as the answer.
+ * Reads one refund from the database. The result is encrypted for this one request, so that other users of the
+ * namespace can neither read the caller's reason and metadata, nor pass a false or an older status off as the answer.
  */
 @WorkflowInterface
 public interface StatusWorkflow {
 
     /**
-     * Returns the body of {@code GET /v1/refunds/{key}}, or an empty text if there is no such refund, after {@link OrderSigner#encrypt}.
-     * Null if the order is malformed or its signature is wrong.
+     * Returns the body of {@code GET /v1/refunds/{key}}, or an empty text if there is no such refund, after
+     * {@link OrderSigner#encrypt}. Null if the request is malformed or its signature is wrong.
      */
     @WorkflowMethod
     @Nullable
@@ -31,17 +31,21 @@ public interface StatusWorkflow {
         @Nullable
         String status(StatusOrder order);
 
-        /** The same document after {@link OrderSigner#summary}: signed but not encrypted, and therefore without reason and metadata. */
+        /**
+         * The refund's JSON, signed by {@link OrderSigner#summary}. It is not encrypted, so it lacks reason and
+         * metadata.
+         */
         @ActivityMethod(name = "summary")
         @Nullable
         String summary(StatusOrder order);
     }
 
     /**
-     * A caller's question, not yet validated.
+     * A caller's request for a refund's status, not yet validated.
      *
-     * @param nonce random, and new for each question
-     * @param waitMs how long {@link AwaitWorkflow} waits, in milliseconds; more than a day counts as a day. Other readers ignore it
+     * @param nonce random, and new for each request
+     * @param waitMs how long {@link AwaitWorkflow} waits, in milliseconds; more than a day counts as a day. Other
+     *     readers ignore it
      * @param signature see {@link OrderSigner#status}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

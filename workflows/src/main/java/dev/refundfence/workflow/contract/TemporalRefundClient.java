@@ -42,13 +42,13 @@ public final class TemporalRefundClient implements RefundClient {
     private final SignedOrders orders;
     private final Map<String, CompletableFuture<AcceptResult>> requestsInFlight = new ConcurrentHashMap<>();
 
-    /** With a time-out of one minute. */
+    /** Creates a client with a time-out of one minute for each call. */
     public TemporalRefundClient(WorkflowClient client, String scope, String secret) {
         this(client, scope, secret, DEFAULT_TIMEOUT);
     }
 
     /**
-     * Creates a client that signs every order.
+     * Creates a client that signs every request.
      *
      * @param client of the refund workers' namespace
      * @param scope the caller's name in the service's settings

@@ -15,8 +15,9 @@ public final class WorkflowIds {
     private WorkflowIds() {}
 
     /**
-     * {@code refund/<scope>/<operation key>}: neither part can hold a slash. Temporal on MySQL ignores the case of ids, so a key with
-     * capitals is followed by {@code ~} and their positions as a hexadecimal bit mask: {@code refund/shop/Order-7~1}.
+     * A refund's workflow id, {@code refund/<scope>/<operation key>}, where neither part can hold a slash. Temporal on
+     * MySQL ignores the case of ids, so a key with capitals is followed by {@code ~} and their positions as a
+     * hexadecimal bit mask: {@code refund/shop/Order-7~1}.
      */
     public static String of(RefundKey key) {
         String text = key.operationKey().value();
@@ -27,12 +28,12 @@ public final class WorkflowIds {
         return PREFIX + key.scope() + "/" + text + (capitals.signum() == 0 ? "" : "~" + capitals.toString(16));
     }
 
-    /** {@code payment/<scope>/<payment id>/<random>}: random, so that every registration reaches the database. */
+    /** A new id for a registration's workflow. Its last part is random, so that every repeat reaches the database. */
     public static String newOf(PaymentRequest payment) {
         return "payment/" + payment.scope() + "/" + payment.paymentId() + "/" + UUID.randomUUID();
     }
 
-    /** {@code status/<scope>/<operation key>/<nonce>}. */
+    /** The id of the workflow that answers one status request. */
     static String ofStatus(RefundKey key, String nonce) {
         return "status/" + key.scope() + "/" + key.operationKey() + "/" + nonce;
     }

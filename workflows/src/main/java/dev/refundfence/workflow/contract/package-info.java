@@ -1,4 +1,4 @@
-/** The client for order services, and the interfaces, names and records that cross Temporal. */
+/** The Temporal and Nexus clients for callers, and the interfaces, names and records that cross Temporal. */
 @NullMarked
 package dev.refundfence.workflow.contract;
 

@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param type the event type, as receivers see it
  * @param happened when the event occurred
  * @param data the payload, JSON
- * @param tries how often it was taken, including this time
+ * @param tries how many times a relay has taken it for delivery, including this time
  * @param age how long it has awaited delivery, by the clock of its source
  */
 public record DueEvent(String id, String type, Instant happened, String data, int tries, Duration age) {

@@ -17,8 +17,8 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
     public static final int PAGE = 20;
 
     /**
-     * How long a taken event is hidden from other relays, and so the longest delay if a relay dies. A page is sent concurrently, so this
-     * must cover one try plus the wait for a thread and a connection.
+     * How long an event is hidden from other relays while this one delivers it, and so the longest delay if a relay
+     * dies. A page is sent concurrently, so this must cover one try plus the wait for a thread and a connection.
      */
     public static final Duration HOLD = WebhookSender.AT_MOST.multipliedBy(3);
 
@@ -48,7 +48,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
                 case Failed failed -> retryOrGiveUp(event, failed.error());
             }
         } catch (RuntimeException failure) {
-            // Delivered or not, the event is due again after the hold.
+            // The result was not stored. Whether it arrived or not, the event is due again once HOLD has passed.
             logFailure("Webhook event " + event.id() + " of " + receiver + " will be sent again", failure);
         }
     }

@@ -16,7 +16,7 @@ public final class Relays implements SmartLifecycle {
 
     private static final long PAUSE_MILLIS = 1_000;
 
-    // Long enough for an operator to look for an event that a receiver missed.
+    // How long events are kept: long enough for an operator to look for one that a receiver missed.
     private static final Duration RETENTION = Duration.ofDays(30);
 
     private final List<Relay> relays;

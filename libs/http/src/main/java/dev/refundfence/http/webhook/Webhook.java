@@ -38,7 +38,7 @@ public final class Webhook {
         throw badAddress(null);
     }
 
-    /** From an address and a secret that were read by {@link #address} and {@link dev.refundfence.signature.WebhookSecret}. */
+    /** Takes the results of {@link #address} and of {@link dev.refundfence.signature.WebhookSecret}. */
     public static Webhook of(URI address, byte[] secret) {
         try {
             return new Webhook(address, new com.standardwebhooks.Webhook(secret));

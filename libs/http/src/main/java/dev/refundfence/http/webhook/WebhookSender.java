@@ -8,7 +8,7 @@ public interface WebhookSender {
     /** The longest that one try takes. */
     Duration AT_MOST = Duration.ofSeconds(10);
 
-    /** Returns within {@link #AT_MOST}. */
+    /** Posts the event to the receiver. Returns within {@link #AT_MOST}. */
     Tried send(Webhook webhook, DueEvent event);
 
     /** The result of one try. */
