@@ -124,7 +124,7 @@ public final class ProviderCall {
         if (gateway.isRequestFor(order, stored)) {
             return stored;
         }
-        LOG.error("request_altered: sent_request of refund {} is not its order; nothing is sent", order.key());
+        LOG.error("request_altered: sent_request does not match refund {}; nothing is sent", order.key());
         return null;
     }
 

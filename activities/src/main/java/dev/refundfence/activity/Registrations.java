@@ -458,7 +458,7 @@ public final class Registrations {
     }
 
     private static RefusedException refusalWhileBusy(String name) {
-        return refusalForFailedRead(name, new NotSent("it takes no further request just now"));
+        return refusalForFailedRead(name, new NotSent("its rate limit allows no request now"));
     }
 
     private static RefusedException refusalForFailedRead(String name, NotSent why) {

@@ -36,7 +36,7 @@ final class Steps {
     }
 
     private static ApplicationFailure failure(String type, String step, RuntimeException cause) {
-        LOG.warn("{} met {}: {}", step, type, cause.getMessage());
+        LOG.warn("step {} failed with {}: {}", step, type, cause.getMessage());
         return ApplicationFailure.newFailureWithCause(step + ": " + cause.getMessage(), type, cause);
     }
 }

@@ -335,7 +335,7 @@ public final class RefundPolicy {
         return switch (facts.action()) {
             // A look-up before the visibility delay finds nothing even if the money moved.
             case SEND -> reconcile(contract.lookup().visibilityDelay(), "outcome unknown: " + unknown.why());
-            case RECONCILE -> onInconclusiveLookUp("the look-up did not tell: " + unknown.why());
+            case RECONCILE -> onInconclusiveLookUp("the look-up was inconclusive: " + unknown.why());
         };
     }
 
@@ -365,7 +365,7 @@ public final class RefundPolicy {
     }
 
     private Decision onNotFound(NotFound notFound) {
-        String text = "the provider knows nothing of it (" + notFound.how() + ")";
+        String text = "the provider did not find the refund (" + notFound.how() + ")";
         Decision afterLostCommits = contract.lookup().findsWithoutId() ? decideAfterLostCommits(text) : null;
         if (afterLostCommits != null) {
             return afterLostCommits;
@@ -421,7 +421,7 @@ public final class RefundPolicy {
         // backoff and a time limit, or it would loop unnoticed.
         Wait waiting = facts.waiting();
         if (waiting != null && stopsAfterLimit(waiting) > 0) {
-            return giveUp(waiting, Why.because(text + "; tried again and again in vain"));
+            return giveUp(waiting, Why.because(text + "; retried until the time limit"));
         }
         int repeats = facts.stoppedCalls().size() - 1;
         Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.after(repeats);
@@ -436,7 +436,7 @@ public final class RefundPolicy {
                 .filter(begun -> hasExpired(contract.timeLimits().unknownFor(), facts.underWaySince(), begun))
                 .isPresent();
         if (wasLast) {
-            return review(ReviewReason.OUTCOME_UNKNOWN, text + "; sent again and again in vain");
+            return review(ReviewReason.OUTCOME_UNKNOWN, text + "; resent until the time limit");
         }
         // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
         // reply.

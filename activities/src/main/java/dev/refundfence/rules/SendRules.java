@@ -113,7 +113,7 @@ public final class SendRules {
         send(TRANSFER_UNAPPROVED,        SendRules::hasOwnTransfer,     "it may have been paid another way"),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitedOutflow),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitsRead,         "a report has put the payment's records in doubt"),
-        send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitsUnplaced,     "a refund was reported whose payment is not known yet"),
+        send(OTHER_MONEY_UNCONFIRMED,    SendRules::awaitsUnmatched,    "a refund was reported whose payment is not known yet"),
         send(OTHER_MONEY_UNCONFIRMED,    SendRules::mayOtherSendArrive, "another refund's unanswered send may still be paid"),
         send(EXCEEDS_REFUNDABLE,         SendRules::isExceeded,         "other money has left, and too little of the payment remains"),
         send(REFUNDED_OUTSIDE,           SendRules::suspect),
@@ -410,7 +410,7 @@ public final class SendRules {
         return books.read() != PaymentBooks.Read.NOT_NEEDED;
     }
 
-    private boolean awaitsUnplaced() {
+    private boolean awaitsUnmatched() {
         return facts.payment().unplaced() == SendFacts.Unplaced.AWAITED;
     }
 

@@ -55,7 +55,7 @@ public abstract class ProblemResponses {
     })
     ResponseEntity<Problem> unreadable() {
         return respond(
-                RequestProblem.REQUEST_INVALID.with("the path or the query is not as this call takes it"),
+                RequestProblem.REQUEST_INVALID.with("a path variable or a query parameter is missing or malformed"),
                 new HttpHeaders());
     }
 

@@ -133,7 +133,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
         if (given.isEmpty()) {
             throw new ProblemException(
                     RequestProblem.IDEMPOTENCY_KEY_MISSING,
-                    "the header " + KEY + " must name the business fact, the same in every repetition");
+                    "the header " + KEY + " must identify the operation, and be the same in every retry");
         }
         if (given.size() > 1 || !OperationKey.isValid(given.getFirst())) {
             throw new ProblemException(

@@ -150,10 +150,10 @@ public final class PaymentOrders {
             return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be left out";
         }
         if (key != null && !keys.add(key)) {
-            return ".operation_key stands in an entry before it too; name each refund once";
+            return ".operation_key is also in an earlier entry; name each refund once";
         }
         return id != null && !ids.add(id)
-                ? ".provider_refund_id stands in an entry before it too; name each refund once"
+                ? ".provider_refund_id is also in an earlier entry; name each refund once"
                 : null;
     }
 

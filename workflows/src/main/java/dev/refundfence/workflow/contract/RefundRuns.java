@@ -234,7 +234,7 @@ final class RefundRuns {
 
         private static TimeoutException timeout(RuntimeException cause) {
             TimeoutException timeout =
-                    new TimeoutException("no answer in time; it may come true all the same, and asking again is safe");
+                    new TimeoutException("no answer in time; the request may still take effect, and is safe to repeat");
             timeout.initCause(cause);
             return timeout;
         }
