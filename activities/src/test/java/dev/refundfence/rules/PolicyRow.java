@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * outcome, contract (see {@link Contracts}), seconds since the start, expected decision.
  */
 enum PolicyRow {
-    SUCCEEDED("Succeeded", "the money moved as ordered, even if other sends are open", "complete", """
+    SUCCEEDED("Succeeded", "the money moved as requested, even if other sends are open", "complete", """
             succeeded                             | send 0 succeeded                                           | succeeded | usual | 1       | complete re_1
             succeeded, another open, limits passed | send 0 unknown, send 60 unknown, look-up 9000000 succeeded | succeeded | usual | 9000000 | complete re_1
             """),
@@ -26,7 +26,7 @@ enum PolicyRow {
             """
             unclear | send 0 unknown, look-up 4000 ambiguous | ambiguous | total | 4001 | review difference_unclear
             """),
-    MISMATCH("Mismatch", "amount, currency or payment differ from the order", "review amount_mismatch", """
+    MISMATCH("Mismatch", "amount, currency or payment differ from the request", "review amount_mismatch", """
             mismatch | send 0 mismatch | mismatch | usual | 1 | review amount_mismatch
             """),
     PENDING(
@@ -197,7 +197,7 @@ enum PolicyRow {
             too little left, but a send is open | send 0 unknown, look-up 3600 not_found, claim-send 4000 | exceeds | usual | 11200 | review outcome_unknown
             disputed, but a send is open       | send 0 unknown, look-up 3600 not_found, send 4000 not_sent | disputed | usual | 11200 | review outcome_unknown
             """),
-    NOT_SENT_ALTERED("NotSent", "the stored request does not match the order", "review request_altered", """
+    NOT_SENT_ALTERED("NotSent", "the stored send request does not match the refund", "review request_altered", """
             at once | claim-send 0 | altered | usual | 1 | review request_altered
             """),
     NOT_SENT_LOST_COMMITS(
@@ -253,7 +253,7 @@ enum PolicyRow {
             """),
     NOT_SENT_WAITS(
             "NotSent",
-            "a turn, a batch, a lock-out, a capture or a pending refund is awaited; `unknown-for` does not run",
+            "it waits for another refund of the payment, the daily batch, a lock-out or a capture; `unknown-for` does not run",
             "reschedule",
             """
             a turn                 | stopped 0 turn_taken, stopped 90000 turn_taken      | turn_taken   | total | 90001  | reschedule send 1.0s
