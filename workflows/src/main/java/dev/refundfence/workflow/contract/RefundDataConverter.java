@@ -1,25 +1,18 @@
 package dev.refundfence.workflow.contract;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.cfg.MapperConfig;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
-import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
-import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
-import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +39,12 @@ public final class RefundDataConverter {
         mapper.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
         // PT5S, not 5.000000000: an operator reads it in the history.
         mapper.disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
-        mapper.setAnnotationIntrospector(AnnotationIntrospector.pair(
-                new SealedTypes(), mapper.getSerializationConfig().getAnnotationIntrospector()));
+        for (Class<?> sealed : List.of(AcceptAnswer.class, CancelAnswer.class)) {
+            mapper.addMixIn(sealed, TypedByName.class);
+            for (Class<?> permitted : sealed.getPermittedSubclasses()) {
+                mapper.registerSubtypes(new NamedType(permitted, permitted.getSimpleName()));
+            }
+        }
         return mapper;
     }
 
@@ -74,52 +71,9 @@ public final class RefundDataConverter {
     }
 
     /**
-     * Writes a record that implements a sealed interface with its simple name in the property {@code type}, and reads it back. This
-     * replaces Jackson annotations, which the {@code refund} package cannot have.
+     * Adds the property {@code type}, with the record's simple name, to the records of a sealed interface. It is a
+     * mix-in because the {@code refund} package must not depend on Jackson.
      */
-    private static final class SealedTypes extends NopAnnotationIntrospector {
-
-        private static final long serialVersionUID = 1L;
-
-        /** No serialized record may have a component of this name. */
-        static final String PROPERTY = "type";
-
-        private static final JsonTypeInfo.Value BY_NAME = JsonTypeInfo.Value.construct(
-                JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, PROPERTY, null, false, true);
-
-        @Override
-        public @Nullable TypeResolverBuilder<?> findTypeResolver(
-                MapperConfig<?> config, AnnotatedClass annotated, JavaType baseType) {
-            Class<?> type = annotated.getRawType();
-            return isSealed(type) || isCaseOfSealed(type) ? new StdTypeResolverBuilder(BY_NAME) : null;
-        }
-
-        @Override
-        public @Nullable List<NamedType> findSubtypes(Annotated annotated) {
-            Class<?> type = annotated.getRawType();
-            if (!isSealed(type)) {
-                return null;
-            }
-            return Arrays.stream(type.getPermittedSubclasses())
-                    .map(permitted -> new NamedType(permitted, permitted.getSimpleName()))
-                    .toList();
-        }
-
-        @Override
-        public @Nullable String findTypeName(AnnotatedClass annotated) {
-            Class<?> type = annotated.getRawType();
-            return isCaseOfSealed(type) ? type.getSimpleName() : null;
-        }
-
-        // Only interfaces whose cases are all records: the JDK has sealed interfaces too, and String implements one.
-        private static boolean isSealed(Class<?> type) {
-            return type.isInterface()
-                    && type.isSealed()
-                    && Arrays.stream(type.getPermittedSubclasses()).allMatch(Class::isRecord);
-        }
-
-        private static boolean isCaseOfSealed(Class<?> type) {
-            return type.isRecord() && Arrays.stream(type.getInterfaces()).anyMatch(SealedTypes::isSealed);
-        }
-    }
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    private interface TypedByName {}
 }
