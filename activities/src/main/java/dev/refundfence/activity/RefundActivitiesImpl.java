@@ -103,7 +103,8 @@ public record RefundActivitiesImpl(
     }
 
     WriteAnswer write(Fence fence) {
-        // Store the result in its own transaction, because a superseded write would roll it back.
+        // Store the call's result in its own transaction first. The write is rolled back if its claim was replaced, and
+        // the provider's reply must be kept even then.
         call.storeResult(fence);
         return writes.write(fence);
     }

@@ -176,7 +176,7 @@ public final class Registrations {
                         .sum();
     }
 
-    /** The caller's payment that the request means; null if it is new. */
+    /** The caller's stored payment that the request refers to; null if it is new. */
     private @Nullable StoredPayment findStored(
             KnownPayments known, PaymentRequest request, String providersId, boolean underAnyId) {
         StoredPayment stored = known.find(request.scope(), request.paymentId()).orElse(null);

@@ -7,7 +7,7 @@ import dev.refundfence.refund.OperatorText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What to do with a refund, given all its evidence. A decision has no effect until a fenced write applies it. */
+/** What to do with a refund, given all its evidence. It has no effect until it is written under a valid claim. */
 public sealed interface Decision {
 
     /** One line for operators. */

@@ -92,7 +92,7 @@ public record Outflow(
         /** A webhook that says that the payment was never collected. */
         UNCOLLECTED,
         SETTLEMENT,
-        /** The caller has reported a lost dispute, or a refund that is no {@link #HISTORY}. */
+        /** The caller has reported a lost dispute, or a refund that does not qualify as {@link #HISTORY}. */
         CALLER,
         /** The caller has declared it with the payment, as a refund by another system. See {@link #isHistory}. */
         HISTORY,

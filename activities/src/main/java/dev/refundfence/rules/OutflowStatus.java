@@ -30,7 +30,7 @@ public record OutflowStatus(
         boolean overruled,
         @Nullable Doubt doubt) {
 
-    /** Nothing is known yet. */
+    /** The status before any report. It is {@code REVERSED}, so that it does not lower the balance. */
     public static final OutflowStatus NONE = new OutflowStatus(State.REVERSED, null, false, null);
 
     /**

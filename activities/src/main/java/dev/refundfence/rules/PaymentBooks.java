@@ -434,6 +434,7 @@ public final class PaymentBooks {
         return refunds.values().stream().anyMatch(refund -> refund.sent() && !isHistory(refund));
     }
 
+    /** Whether another system has made this refund, and the caller has only declared it. */
     private boolean isHistory(Refund refund) {
         return paying(refund).stream().anyMatch(Outflow::isHistory);
     }

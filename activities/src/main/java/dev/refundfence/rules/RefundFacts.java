@@ -149,7 +149,7 @@ public record RefundFacts(
                 && calls.getLast().begun().isAfter(time);
     }
 
-    /** When the look-ups began that started after {@code time} and found nothing, oldest first. */
+    /** The start times of the look-ups that began after {@code time} and found nothing, oldest first. */
     List<Instant> notFoundAfter(Instant time) {
         return calls.stream()
                 .filter(call -> call.isLookUp(Call.NOT_FOUND))
@@ -169,7 +169,7 @@ public record RefundFacts(
         return openSends().reversed().stream().takeWhile(Call::isDeclined).count();
     }
 
-    /** Whether the provider has answered a send with the refund that it made of it. */
+    /** Whether the provider has answered any send by creating a refund, whatever that refund's status. */
     boolean hasAcceptedSend() {
         return begunSends().anyMatch(Call::isAccepted);
     }

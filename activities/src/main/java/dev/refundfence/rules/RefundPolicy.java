@@ -168,7 +168,8 @@ public final class RefundPolicy {
         if (reason == null) {
             return new Fail(declined.code());
         }
-        // The next claim reads the payment first. It sends only after a wait for a cause that this read shows.
+        // A provider without keys has declined for an unclear reason. The next claim reads the payment. If that shows a
+        // cause, such as a missing capture, it waits and sends again; otherwise the refund goes to review.
         if (contract.goesByDifference()
                 && reason == ReviewReason.REFUSAL_UNCLEAR
                 && facts.action() == NextAction.SEND) {
@@ -232,7 +233,7 @@ public final class RefundPolicy {
 
     private Decision onDeclinedAfterUnknown(String refusal) {
         String text = refusal + ", but another send may have been carried out";
-        // A not-found is no proof, so it never fails the refund.
+        // Look-ups that find nothing do not prove that nothing was paid, so this ends in review, never in failure.
         if (absence.isConfirmed() || isUnknownForTooLong()) {
             return review(ReviewReason.DECLINED_AFTER_UNKNOWN, text);
         }

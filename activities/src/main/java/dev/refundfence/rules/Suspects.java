@@ -155,7 +155,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
         boolean mayBePaid =
                 other.sent() || other.isToldPaid() || !books.paying(other).isEmpty();
         if (!refund.byOperator()) {
-            // The caller cannot have known of a refund that had not succeeded when it asked.
+            // This is the caller's refund. An operator's refund stops it if that is newer, has the same amount, or had
+            // not succeeded when the caller asked, so that the caller cannot have known of it.
             return other.byOperator()
                     && mayBePaid
                     && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || wasUnderWay(other));

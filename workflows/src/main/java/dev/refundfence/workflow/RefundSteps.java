@@ -41,7 +41,7 @@ final class RefundSteps {
         return Workflow.newLocalActivityStub(RefundActivities.class, stepOptions(summary));
     }
 
-    /** Like {@link #step}, with {@link #INTAKE_TIMEOUT}. A dead worker is still noticed after the workflow task's time-out. */
+    /** Like {@link #step}, with the long time-out. A dead worker is still noticed by the workflow task's time-out. */
     static RefundActivities intake(String summary) {
         return Workflow.newLocalActivityStub(RefundActivities.class, local(summary, INTAKE_TIMEOUT, RETRY_FOREVER));
     }

@@ -35,9 +35,9 @@ public final class RefundDataConverter {
     static ObjectMapper mapper() {
         ObjectMapper mapper = JacksonJsonPayloadConverter.newDefaultObjectMapper();
         mapper.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
-        // An amount of 12.5 is not 12 minor units.
+        // Refuse an amount of 12.5, which Jackson would cut to 12 minor units.
         mapper.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
-        // PT5S, not 5.000000000: an operator reads it in the history.
+        // Write a duration as PT5S instead of 5.000000000, because operators read it in the workflow's history.
         mapper.disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
         for (Class<?> sealed : List.of(AcceptAnswer.class, CancelAnswer.class)) {
             mapper.addMixIn(sealed, TypedByName.class);
@@ -48,9 +48,7 @@ public final class RefundDataConverter {
         return mapper;
     }
 
-    /**
-     * Reads a malformed request as null, which the workflow refuses. An exception would fail its first task for ever.
-     */
+    /** Reads a malformed request as null, which the workflow refuses. An exception would block the run for ever. */
     private static final class Json extends JacksonJsonPayloadConverter {
         Json() {
             super(mapper());

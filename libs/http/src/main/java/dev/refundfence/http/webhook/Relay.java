@@ -10,7 +10,10 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Delivers the events of one receiver, a page at a time. Every instance runs one; the first to take an event sends it. Thread-safe. */
+/**
+ * Delivers the events of one receiver, a page at a time. Every instance runs one; the first to take an event sends it.
+ * {@code receiver} is the name used in logs. Thread-safe.
+ */
 public record Relay(String receiver, Webhook webhook, EventSource events, WebhookSender sender) {
 
     /** How many events are sent concurrently. */
