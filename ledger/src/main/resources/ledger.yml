@@ -71,7 +71,7 @@ springdoc:
 
 logging.level:
   org.jooq.Constants: warn
-  # StartRefused.Analyzer prints a failed start; this logger would repeat it as a chain of bean names.
+  # LedgerStartException.Analyzer prints a failed start; this logger would repeat it as a chain of bean names.
   org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext: error
   # A 404 is the client's error, not ours.
   org.springframework.web.servlet.PageNotFound: error

@@ -21,7 +21,7 @@ final class DatabaseCheck {
     }
 
     /** Checks that the server is reachable and writable, and that the session is READ COMMITTED in UTC. */
-    void server() {
+    void checkServer() {
         try (Connection connection = database.getConnection()) {
             require(connection, "SELECT @@global.read_only", "0", "is read-only");
             require(
@@ -41,18 +41,18 @@ final class DatabaseCheck {
     }
 
     /** Checks that the tables exist; for {@code verify}, which does not migrate. */
-    void tables() {
+    void checkTables() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.executeQuery("SELECT 1 FROM wallet_tx LIMIT 1");
             connection.rollback();
         } catch (SQLException failure) {
-            throw refused("has no ledger to look at: " + reason(failure), failure);
+            throw refused("has no ledger tables: " + reason(failure), failure);
         }
     }
 
     /** Checks that an UPDATE counts matched rows, not changed rows. The probe is rolled back. */
-    void countsMatchedRows() {
+    void checkCountsMatchedRows() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
             statement.executeUpdate("INSERT INTO wallets (scope, account_id, currency, opening_minor, balance_minor)"
@@ -60,15 +60,15 @@ final class DatabaseCheck {
             int matched = statement.executeUpdate("UPDATE wallets SET balance_minor = 0 WHERE scope = ''");
             connection.rollback();
             if (matched != 1) {
-                throw refused("counts changed rows instead of matched ones; is there a proxy before it?", null);
+                throw refused("counts changed rows instead of matched ones; is there a proxy in front of it?", null);
             }
         } catch (SQLException failure) {
             throw refused("refuses a write: " + reason(failure), failure);
         }
     }
 
-    StartRefused refused(String why, @Nullable Throwable cause) {
-        return StartRefused.database("The ledger's database at " + address + " " + why, cause);
+    LedgerStartException refused(String why, @Nullable Throwable cause) {
+        return LedgerStartException.database("The ledger's database at " + address + " " + why, cause);
     }
 
     /** The first line of the innermost cause's message, because the driver's own message runs to five lines. */

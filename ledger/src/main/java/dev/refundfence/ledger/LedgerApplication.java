@@ -24,7 +24,7 @@ public class LedgerApplication {
         }
         try {
             start(arguments);
-        } catch (StartRefused alreadyPrinted) {
+        } catch (LedgerStartException alreadyPrinted) {
             System.exit(alreadyPrinted.exitCode());
         }
     }
@@ -33,7 +33,7 @@ public class LedgerApplication {
      * Starts the ledger inside this process; closing the context stops it.
      *
      * @param arguments settings as {@code --key=value}
-     * @throws StartRefused if the database is unreachable or unsuitable, or a setting is wrong
+     * @throws LedgerStartException if the database is unreachable or unsuitable, or a setting is wrong
      */
     public static ConfigurableApplicationContext start(String... arguments) {
         try {
@@ -43,13 +43,13 @@ public class LedgerApplication {
         }
     }
 
-    /** Unwraps a {@link StartRefused} from Spring's bean creation exceptions. */
+    /** Unwraps a {@link LedgerStartException} from Spring's bean creation exceptions. */
     private static RuntimeException refusal(BeansException failed) {
         Throwable cause = failed;
-        while (cause != null && !(cause instanceof StartRefused)) {
+        while (cause != null && !(cause instanceof LedgerStartException)) {
             cause = cause.getCause();
         }
-        return cause instanceof StartRefused refused ? refused : failed;
+        return cause instanceof LedgerStartException refused ? refused : failed;
     }
 
     /** Uses ledger.yml, because the ledger may share a class path with an application that has its own configuration file. */

@@ -51,7 +51,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class LedgerConfiguration implements WebMvcConfigurer {
 
     @Bean
-    SignedPaths signedPaths(LedgerProperties.Checked settings, SeenNonces nonces, Clock clock) {
+    SignedPaths signedPaths(LedgerProperties.Validated settings, SeenNonces nonces, Clock clock) {
         return new SignedPaths(
                 "/ledger/v1/**",
                 new RequestAuthenticator(
@@ -63,8 +63,8 @@ class LedgerConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    LedgerProperties.Checked checkedSettings(LedgerProperties settings) {
-        return settings.checked();
+    LedgerProperties.Validated validatedSettings(LedgerProperties settings) {
+        return settings.validate();
     }
 
     @Bean
@@ -75,11 +75,11 @@ class LedgerConfiguration implements WebMvcConfigurer {
     /** The background tasks that deliver each caller's webhooks. The command {@code verify} does not start them. */
     @Bean
     @ConditionalOnWebApplication
-    Relays relays(LedgerProperties.Checked settings, WebhookEvents events, WebhookSender sender) {
+    Relays relays(LedgerProperties.Validated settings, WebhookEvents events, WebhookSender sender) {
         return new Relays(
                 settings.webhooks().entrySet().stream()
                         .map(client ->
-                                new Relay(client.getKey(), client.getValue(), events.of(client.getKey()), sender))
+                                new Relay(client.getKey(), client.getValue(), events.forCaller(client.getKey()), sender))
                         .toList(),
                 events::prune);
     }
@@ -103,13 +103,13 @@ class LedgerConfiguration implements WebMvcConfigurer {
     @Bean
     FlywayMigrationStrategy checkThenMigrate(DatabaseCheck check) {
         return flyway -> {
-            check.server();
+            check.checkServer();
             try {
                 flyway.migrate();
             } catch (FlywayException failure) {
                 throw check.refused("cannot be migrated: " + failure.getMessage(), failure);
             }
-            check.countsMatchedRows();
+            check.checkCountsMatchedRows();
         };
     }
 

@@ -71,38 +71,38 @@ record LedgerProperties(
      *
      * @param webhooks by scope, of those clients that have one
      */
-    record Checked(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
+    record Validated(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
 
     /**
      * Validates the settings.
      *
-     * @throws StartRefused listing every fault
+     * @throws LedgerStartException listing every validation error
      */
-    Checked checked() {
-        List<String> faults = new ArrayList<>();
+    Validated validate() {
+        List<String> errors = new ArrayList<>();
         Map<String, List<SigningSecret>> secrets = new TreeMap<>();
         if (clients.isEmpty()) {
-            faults.add("ledger.clients is empty, so nobody could call");
+            errors.add("ledger.clients is empty, so nobody could call");
         }
         if (!signatureWindow.isPositive()) {
-            faults.add("ledger.signature-window must be longer than zero, for example 300s");
+            errors.add("ledger.signature-window must be longer than zero, for example 300s");
         }
         clients.forEach((scope, client) ->
-                secrets.put(scope, ClientSecrets.read("ledger.clients", scope, client.secrets(), faults)));
-        Map<String, Webhook> webhooks = webhooks(faults);
-        if (!faults.isEmpty()) {
-            throw StartRefused.settings(String.join("; ", faults));
+                secrets.put(scope, ClientSecrets.read("ledger.clients", scope, client.secrets(), errors)));
+        Map<String, Webhook> webhooks = webhooks(errors);
+        if (!errors.isEmpty()) {
+            throw LedgerStartException.settings(String.join("; ", errors));
         }
-        return new Checked(new SignatureVerifier(secrets, signatureWindow), webhooks);
+        return new Validated(new SignatureVerifier(secrets, signatureWindow), webhooks);
     }
 
-    private Map<String, Webhook> webhooks(List<String> faults) {
+    private Map<String, Webhook> webhooks(List<String> errors) {
         Map<String, Webhook> webhooks = new TreeMap<>();
         clients.forEach((scope, client) -> {
             if (client.webhook() != null && client.webhook().isSet()) {
                 String key = "ledger.clients." + scope + ".webhook";
-                URI address = read(key + ".url", client.webhook().url(), Webhook::address, faults);
-                byte[] secret = read(key + ".secret", client.webhook().secret(), WebhookSecret::of, faults);
+                URI address = parseOrReport(key + ".url", client.webhook().url(), Webhook::address, errors);
+                byte[] secret = parseOrReport(key + ".secret", client.webhook().secret(), WebhookSecret::of, errors);
                 if (address != null && secret != null) {
                     webhooks.put(scope, Webhook.of(address, secret));
                 }
@@ -111,12 +111,12 @@ record LedgerProperties(
         return webhooks;
     }
 
-    /** Parses the text; if it is invalid, adds a fault and returns null. */
-    private static <T> @Nullable T read(String key, String text, Function<String, T> parser, List<String> faults) {
+    /** Parses the text; if it is invalid, adds a validation error and returns null. */
+    private static <T> @Nullable T parseOrReport(String key, String text, Function<String, T> parser, List<String> errors) {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException invalid) {
-            faults.add(key + " " + invalid.getMessage());
+            errors.add(key + " " + invalid.getMessage());
             return null;
         }
     }

@@ -23,10 +23,10 @@ final class VerifyCommand {
                         "spring.main.keep-alive=false")
                 .run(arguments)) {
             DatabaseCheck check = context.getBean(DatabaseCheck.class);
-            check.server();
-            check.tables();
+            check.checkServer();
+            check.checkTables();
             return print(context.getBean(Audit.class).differences(), out);
-        } catch (StartRefused refused) {
+        } catch (LedgerStartException refused) {
             out.println(refused.getMessage());
             out.println(refused.action());
             return refused.exitCode();

@@ -42,7 +42,7 @@ class StartTest {
                         "--server.port=0",
                         "--management.server.port=0",
                         "--logging.level.root=off"))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(LedgerStartException.class)
                 .hasMessage(
                         "The ledger's database at jdbc:mysql://127.0.0.1:9/books does not answer: Connection refused");
     }
@@ -51,14 +51,14 @@ class StartTest {
     void settings_by_which_nobody_or_anybody_could_call_are_refused_all_at_once() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> check("--ledger.clients.shop.secrets="))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(LedgerStartException.class)
                 .hasMessageContaining("ledger.clients.shop.secrets must be one");
         assertThatThrownBy(() -> TestLedger.start(
                         schema,
                         "--ledger.clients.shop.secrets=tooshort",
                         "--ledger.clients.Shop.secrets=" + "s".repeat(32),
                         "--ledger.signature-window=0s"))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(LedgerStartException.class)
                 .hasMessageContaining("at least 32 bytes, this one has 8")
                 .hasMessageContaining("ledger.signature-window")
                 .hasMessageContaining("a-z 0-9 -")
@@ -74,7 +74,7 @@ class StartTest {
                         "--ledger.clients.b.webhook.secret=whsec_c2VjcmV0",
                         "--ledger.clients.c.secrets=" + "s".repeat(32),
                         "--ledger.clients.c.webhook.url="))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(LedgerStartException.class)
                 .hasMessageContaining("ledger.clients.a.secrets: a signing")
                 .hasMessageContaining("ledger.clients.a.webhook.secret must be whsec_")
                 .hasMessageContaining("ledger.clients.b.webhook.url must be an http")
@@ -88,7 +88,7 @@ class StartTest {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.transaction-isolation=TRANSACTION_REPEATABLE_READ"))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(LedgerStartException.class)
                 .hasMessageContaining("READ COMMITTED");
     }
 
@@ -97,7 +97,7 @@ class StartTest {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         assertThatThrownBy(() -> TestLedger.start(
                         schema, "--spring.datasource.hikari.data-source-properties.useAffectedRows=true"))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(LedgerStartException.class)
                 .hasMessageContaining("counts changed rows");
     }
 
@@ -138,7 +138,7 @@ class StartTest {
     @Tag("ledger")
     void verify_of_a_schema_without_a_ledger_ends_with_3_and_makes_nothing() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
-        assertThat(verify(schema)).contains("has no ledger to look at").endsWith("exit 3\n");
+        assertThat(verify(schema)).contains("has no ledger tables").endsWith("exit 3\n");
         assertThat(verify(schema)).endsWith("exit 3\n");
     }
 
@@ -147,7 +147,7 @@ class StartTest {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(settings));
         LedgerProperties bound = Binder.get(environment).bindOrCreate("ledger", LedgerProperties.class);
-        bound.checked();
+        bound.validate();
     }
 
     private static String verify(SchemaAccess schema) {

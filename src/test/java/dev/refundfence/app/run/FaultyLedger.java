@@ -79,15 +79,15 @@ record FaultyLedger(String scope, RestClient http) {
                         .body(Plan.class)
                         .faults()
                         .getFirst()
-                        .struck()
+                        .injected()
                 == 0) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
     /** Changes a refund at the ledger: {@code ok} or {@code failed} for a pending one, {@code return} for a booked one. */
-    void changeRefund(String operationKey, String turn) {
-        call(HttpMethod.POST, "/turns", Map.of("scope", "refunds", "tx_id", keyOf(operationKey), "turn", turn));
+    void changeRefund(String operationKey, String change) {
+        call(HttpMethod.POST, "/status-changes", Map.of("scope", "refunds", "tx_id", keyOf(operationKey), "change", change));
     }
 
     /** What really moved under the refund's key, as {@code REFUND 1 x 1500}; empty if nothing did. */
@@ -156,9 +156,9 @@ record FaultyLedger(String scope, RestClient http) {
                 .toBodilessEntity();
     }
 
-    record Plan(List<Struck> faults) {}
+    record Plan(List<Injected> faults) {}
 
-    record Struck(long struck) {}
+    record Injected(long injected) {}
 
     record Movements(List<Movement> items) {}
 

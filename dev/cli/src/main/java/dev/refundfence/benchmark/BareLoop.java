@@ -1,6 +1,6 @@
 package dev.refundfence.benchmark;
 
-import dev.refundfence.benchmark.Baseline.Refund;
+import dev.refundfence.benchmark.BaselineMain.Refund;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -13,8 +13,8 @@ import java.util.concurrent.Executors;
  * The simplest design in the benchmark. It processes each refund on a thread, with five commits and one provider call.
  * It has no workflow engine, timers or retries, and is safe only as a single process.
  */
-final class BareLoop implements Baseline.Intake {
-    private static final String OPEN =
+final class BareLoop implements BaselineMain.Intake {
+    private static final String SELECT_OPEN_REFUNDS =
             "SELECT operation_key, payment_id, amount_minor FROM refund_jobs WHERE state <> 'succeeded'";
     private static final String CLAIM =
             "UPDATE refund_jobs SET state = 'running', attempt = attempt + 1" + PlainSteps.BY_KEY;
@@ -34,9 +34,9 @@ final class BareLoop implements Baseline.Intake {
         BareLoop loop = new BareLoop(steps);
         try (Connection connection = steps.pool.getConnection();
                 Statement statement = connection.createStatement();
-                ResultSet open = statement.executeQuery(OPEN)) {
+                ResultSet open = statement.executeQuery(SELECT_OPEN_REFUNDS)) {
             while (open.next()) {
-                loop.carryOut(new Refund(open.getString(1), open.getString(2), open.getLong(3)));
+                loop.processInBackground(new Refund(open.getString(1), open.getString(2), open.getLong(3)));
             }
         }
         return loop;
@@ -45,10 +45,10 @@ final class BareLoop implements Baseline.Intake {
     @Override
     public void accept(Refund refund) throws SQLException {
         steps.store(refund);
-        carryOut(refund);
+        processInBackground(refund);
     }
 
-    private void carryOut(Refund refund) {
+    private void processInBackground(Refund refund) {
         threads.execute(() -> {
             try {
                 steps.commit(CLAIM, refund.key());

@@ -22,7 +22,7 @@ final class BatchCommand implements Callable<Integer> {
     @ParentCommand
     BenchCommand bench;
 
-    @Option(names = "--lines", paramLabel = "N", description = "The size of the file.")
+    @Option(names = "--lines", paramLabel = "N", description = "The number of refunds in the file.")
     int lines = 100_000;
 
     @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in calls a second.")
@@ -31,7 +31,7 @@ final class BatchCommand implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "SECONDS",
-            description = "Of single requests, for each number of connections.")
+            description = "How long single requests run, for each number of connections.")
     int seconds = 6;
 
     @Override

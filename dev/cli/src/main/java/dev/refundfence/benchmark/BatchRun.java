@@ -39,7 +39,7 @@ final class BatchRun {
      * @param calls how many requests the provider received during the measurement
      * @param waits how many seconds each of the timed single refunds took to reach the provider
      */
-    private record Row(String what, long refunds, double seconds, int calls, Samples waits) {
+    private record Row(String title, long refunds, double seconds, int calls, Samples waits) {
         double perSecond() {
             return refunds / seconds;
         }
@@ -47,48 +47,48 @@ final class BatchRun {
 
     private final BatchCommand options;
     private final Progress progress;
-    private final CountedStripe stripe = new CountedStripe();
-    private final AtomicInteger numbers = new AtomicInteger();
-    private final Servers servers;
+    private final CountingStripe stripe = new CountingStripe();
+    private final AtomicInteger paymentNumbers = new AtomicInteger();
+    private final SharedServers servers;
     private final Contender product;
     private final BatchClient batches;
     private long batchId;
 
     BatchRun(BatchCommand options) throws IOException, SQLException {
         this.options = options;
-        servers = new Servers(options.bench);
+        servers = new SharedServers(options.bench);
         progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.limit);
         // The caller's default limit of 200 requests a second would slow the single requests down.
         settings.put("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "10000");
         product = new Contender(Design.PRODUCT, servers, settings);
         product.worker.awaitReady();
-        batches = new HttpRefundClient(URI.create(product.worker.url()), Http.SCOPE, servers.secret).batches();
+        batches = new HttpRefundClient(URI.create(product.worker.url()), BenchHttp.SCOPE, servers.secret).batches();
     }
 
     /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed a person. */
     boolean run() throws Exception {
         progress.say("warming up");
-        check(file(Math.min(options.lines, WARM_UP_LINES)));
-        accept();
-        requestFor(2 * options.seconds, 8);
+        uploadAndCheck(writeFile(Math.min(options.lines, WARM_UP_LINES)));
+        startAndAwaitAcceptance();
+        requestRefundsFor(2 * options.seconds, 8);
 
         List<Row> singles = new ArrayList<>();
         for (int connections : CONNECTIONS) {
             singles.add(measureSingles(connections, ""));
         }
         int best = CONNECTIONS.get(singles.indexOf(fastest(singles)));
-        Path file = file(options.lines);
-        Row preview = measure("batch, from upload to preview", () -> check(file));
-        Row accepted = measure("batch, from start to last line accepted", this::accept);
+        Path file = writeFile(options.lines);
+        Row preview = measure("batch, from upload to preview", () -> uploadAndCheck(file));
+        Row accepted = measure("batch, from start to last line accepted", this::startAndAwaitAcceptance);
         // The single requests are measured again, because the JVM is warmer and the tables are larger now.
         singles.add(measureSingles(best, ", afterwards"));
 
-        long people = servers.database.neededAPerson();
+        long reviewsAndCases = servers.database.countReviewsAndCases();
         product.worker.kill();
         stripe.close();
-        print(singles, preview, accepted, people);
-        return accepted.refunds() == options.lines && stripe.paidTwice() == 0 && people == 0;
+        print(singles, preview, accepted, reviewsAndCases);
+        return accepted.refunds() == options.lines && stripe.duplicates() == 0 && reviewsAndCases == 0;
     }
 
     private static Row fastest(List<Row> rows) {
@@ -98,21 +98,21 @@ final class BatchRun {
     private Row measureSingles(int connections, String when) throws Exception {
         return measure(
                 "single requests, " + connections + " connections" + when,
-                () -> requestFor(options.seconds, connections));
+                () -> requestRefundsFor(options.seconds, connections));
     }
 
     /**
      * Times {@code work}, which returns how many refunds it has handled. Meanwhile it times one single refund a second.
      */
-    private Row measure(String what, Callable<Long> work) throws Exception {
-        progress.say(what);
+    private Row measure(String title, Callable<Long> work) throws Exception {
+        progress.say(title);
         long began = System.nanoTime();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             Future<Row> timed = threads.submit(() -> new Row(
-                    what,
+                    title,
                     work.call(),
                     Wait.secondsSince(began),
-                    stripe.calls(began, System.nanoTime()).size(),
+                    stripe.callTimes(began, System.nanoTime()).size(),
                     new Samples()));
             List<Future<Double>> probes = new ArrayList<>();
             while (!timed.isDone()) {
@@ -130,17 +130,17 @@ final class BatchRun {
     /** Requests one refund, and returns the seconds until the provider has paid it. */
     private double timeSingleRefund() throws Exception {
         long began = System.nanoTime();
-        String key = request(false);
+        String key = requestRefund(false);
         Wait.until(key + " has reached the provider", 20, () -> stripe.hasPaid(key));
         return Wait.secondsSince(began);
     }
 
-    private long requestFor(int seconds, int connections) throws Exception {
+    private long requestRefundsFor(int seconds, int connections) throws Exception {
         long began = System.nanoTime();
-        List<Long> accepted = Wait.forAll(connections, connection -> () -> {
+        List<Long> accepted = Wait.inParallel(connections, connection -> () -> {
             long count = 0;
             for (; Wait.secondsSince(began) < seconds; count++) {
-                request(true);
+                requestRefund(true);
             }
             return count;
         });
@@ -148,47 +148,47 @@ final class BatchRun {
     }
 
     /** Requests the refund of a new payment, and returns the refund's operation key. */
-    private String request(boolean bulk) throws Exception {
+    private String requestRefund(boolean bulk) throws Exception {
         String payment = newPayment();
         String json = """
                 {"amount_minor":%s,"currency":"EUR","bulk":%s,\
                 "payment":{"provider":"stripe","provider_payment_id":"%s","captured_minor":%s,"currency":"EUR"}}\
-                """.formatted(AMOUNT_MINOR, bulk, payment, Database.CAPTURED);
+                """.formatted(AMOUNT_MINOR, bulk, payment, BenchDatabase.CAPTURED_MINOR);
         servers.http.requestRefund(product.worker::url, payment, json, 50);
         return payment;
     }
 
     /** Captures a payment at the fake Stripe. Its id also serves as the operation key of its refund. */
     private String newPayment() {
-        String payment = "pi_" + numbers.incrementAndGet();
+        String payment = "pi_" + paymentNumbers.incrementAndGet();
         stripe.capture(payment);
         return payment;
     }
 
-    private Path file(int lines) throws IOException {
+    private Path writeFile(int lines) throws IOException {
         Path file = Files.createTempFile(servers.folder, "batch", ".csv");
         try (Writer text = Files.newBufferedWriter(file)) {
             text.write("operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n");
             for (int i = 0; i < lines; i++) {
                 String payment = newPayment();
-                text.write(payment + ",stripe," + payment + "," + Database.CAPTURED + "," + AMOUNT_MINOR + ",EUR\n");
+                text.write(payment + ",stripe," + payment + "," + BenchDatabase.CAPTURED_MINOR + "," + AMOUNT_MINOR + ",EUR\n");
             }
         }
         return file;
     }
 
     /** Uploads the file, and returns how many lines its preview calls ready. */
-    private long check(Path file) throws Exception {
-        batchId = done(batches.upload(file, Wait.LIMIT)).id();
+    private long uploadAndCheck(Path file) throws Exception {
+        batchId = requireBatch(batches.upload(file, Wait.TIMEOUT)).id();
         progress.say("uploaded");
         awaitCursor("checked_lines");
-        return done(batches.status(batchId)).verdicts().getOrDefault("ready", 0L);
+        return requireBatch(batches.status(batchId)).verdicts().getOrDefault("ready", 0L);
     }
 
     /** Starts the batch, and returns how many refunds it has become. */
-    private long accept() throws Exception {
-        done(batches.start(
-                batchId, Objects.requireNonNull(done(batches.status(batchId)).digest())));
+    private long startAndAwaitAcceptance() throws Exception {
+        requireBatch(batches.start(
+                batchId, Objects.requireNonNull(requireBatch(batches.status(batchId)).digest())));
         awaitCursor("accepted_lines");
         return servers.database.refundsOfBatch(batchId);
     }
@@ -204,16 +204,16 @@ final class BatchRun {
         }
     }
 
-    private static Batch done(BatchClient.Answer answer) throws IOException {
+    private static Batch requireBatch(BatchClient.Answer answer) throws IOException {
         return switch (answer) {
             case BatchClient.Done(Batch batch) -> batch;
             case BatchClient.Refused refused -> throw new IOException("the batch was refused: " + refused);
         };
     }
 
-    private void print(List<Row> singles, Row preview, Row accepted, long people) {
+    private void print(List<Row> singles, Row preview, Row accepted, long reviewsAndCases) {
         System.out.print(
-                "\n" + servers.machine() + options.bench.conditions() + "Stripe's limit: " + options.limit + """
+                "\n" + servers.describeMachine() + options.bench.describeOptions() + "Stripe's limit: " + options.limit + """
                  calls a second. The waits are those of one more refund a second, until it reaches Stripe.
 
                 | | refunds | seconds | a second | Stripe's calls a second | median wait | longest wait |
@@ -225,7 +225,7 @@ final class BatchRun {
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %,d | %.1f | %,.0f | %.1f | %.1f s | %.1f s |%n",
-                    row.what(),
+                    row.title(),
                     row.refunds(),
                     row.seconds(),
                     row.perSecond(),
@@ -240,7 +240,7 @@ final class BatchRun {
                         + "Paid twice: %d. Needed a person: %d.%n",
                 accepted.perSecond() / single,
                 accepted.refunds() / (preview.seconds() + accepted.seconds()) / single,
-                stripe.paidTwice(),
-                people);
+                stripe.duplicates(),
+                reviewsAndCases);
     }
 }

@@ -28,7 +28,7 @@ import picocli.CommandLine.ScopeType;
         })
 public final class BenchCommand implements Callable<Integer> {
 
-    enum Leg {
+    enum Measurement {
         THROUGHPUT,
         LATENCY,
         CRASH
@@ -37,16 +37,16 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--only", split = ",", paramLabel = "NAME", description = "The contenders to run.")
     Set<Design> only = EnumSet.allOf(Design.class);
 
-    @Option(names = "--skip", split = ",", paramLabel = "LEG", description = "Any of throughput, latency, crash.")
-    Set<Leg> skip = EnumSet.noneOf(Leg.class);
+    @Option(names = "--skip", split = ",", paramLabel = "PART", description = "The measurements to skip: any of throughput, latency, crash.")
+    Set<Measurement> skip = EnumSet.noneOf(Measurement.class);
 
-    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "For all contenders together.")
+    @Option(names = "--warm-up", paramLabel = "SECONDS", description = "The warm-up time, for all contenders together.")
     int warmUp = 90;
 
     @Option(names = "--rounds", paramLabel = "N", description = "Rounds of throughput and latency.")
     int rounds = 3;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of full load, for each contender and round.")
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Seconds of full load for each contender and round.")
     int seconds = 8;
 
     @Option(
@@ -65,7 +65,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--database-delay",
             scope = ScopeType.INHERIT,
             paramLabel = "MS",
-            description = "Added to each round trip to the database.")
+            description = "Milliseconds added to each round trip to the database.")
     int databaseDelay;
 
     @Option(
@@ -99,18 +99,18 @@ public final class BenchCommand implements Callable<Integer> {
         if (write) {
             report.write(Folders.home().resolve("docs"));
         }
-        return report.median(Figure.DUPLICATES, Design.PRODUCT) > 0 ? 1 : 0;
+        return report.median(Metric.DUPLICATES, Design.PRODUCT) > 0 ? 1 : 0;
     }
 
     /** A line for each option that changes the servers or the JVMs. */
-    String conditions() {
+    String describeOptions() {
         return (defaultCompilers ? "The JVM's default compilers.\n" : "")
                 + (productionServer ? "Temporal's production server on MySQL.\n" : "")
                 + (databaseDelay > 0 ? databaseDelay + " ms more for each round trip to the database.\n" : "")
-                + listed("JVM options of the product", productJvm);
+                + describeList("JVM options of the product", productJvm);
     }
 
-    static String listed(String title, Collection<?> values) {
+    static String describeList(String title, Collection<?> values) {
         return values.isEmpty() ? "" : title + ": " + values + ".\n";
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.benchmark;
 
-import dev.refundfence.benchmark.BenchCommand.Leg;
+import dev.refundfence.benchmark.BenchCommand.Measurement;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,14 +17,14 @@ import java.util.function.Predicate;
  */
 final class Benchmark {
     /** Refund Fence's limit for both its caller and its provider, set so high that no contender reaches it. */
-    private static final int MOST_A_SECOND = 1000;
+    private static final int MAX_PER_SECOND = 1000;
 
     // The contenders count as idle when together they use less than a fifth of one core.
     private static final int IDLE_WINDOW_MILLIS = 200;
     private static final int IDLE_CPU_MILLIS = 40;
     private static final int IDLE_WITHIN_SECONDS = 3;
 
-    private static final int HISTORIES = 10;
+    private static final int SAMPLED_HISTORIES = 10;
 
     /** Each client keeps one refund open, so this is also the size of the backlog. */
     private static final int CLIENTS = 32;
@@ -35,40 +35,40 @@ final class Benchmark {
     private static final int IN_FLIGHT_AT_KILL = 32;
 
     private final BenchCommand options;
-    private final Servers servers;
-    private final List<Load> loads = new ArrayList<>();
+    private final SharedServers servers;
+    private final List<LoadGenerator> loads = new ArrayList<>();
 
     Benchmark(BenchCommand options) throws IOException, SQLException {
         this.options = options;
-        this.servers = new Servers(options);
+        this.servers = new SharedServers(options);
     }
 
     Report run() throws Exception {
         List<Design> designs = options.only.stream().sorted().toList();
         for (Design design : designs) {
-            loads.add(new Load(new Contender(design, servers, settings()), servers));
+            loads.add(new LoadGenerator(new Contender(design, servers, settings()), servers));
         }
-        for (Load load : loads) {
+        for (LoadGenerator load : loads) {
             load.contender.worker.awaitReady();
         }
-        Report report = new Report(designs, conditions(warmUp()));
+        Report report = new Report(designs, describeConditions(warmUp()));
         for (int round = 0; round < options.rounds; round++) {
             servers.progress.say("round " + (round + 1) + " of " + options.rounds);
             for (int turn = 0; turn < loads.size(); turn++) {
                 // The contenders run in reverse order, so that Refund Fence's leftover background work does not slow
                 // the naive workflow, with which it is compared.
-                takeTurn(loads.get(Math.floorMod(round - turn, loads.size())), report);
+                measureRound(loads.get(Math.floorMod(round - turn, loads.size())), report);
             }
         }
-        for (Load load : loads) {
+        for (LoadGenerator load : loads) {
             load.requireNoDuplicates();
             report.add(
                     load.design,
-                    Map.of(Figure.P50, load.latencies.median(), Figure.P99, load.latencies.percentile(99)));
+                    Map.of(Metric.P50, load.latencies.median(), Metric.P99, load.latencies.percentile(99)));
         }
         try {
-            if (!options.skip.contains(Leg.CRASH)) {
-                crash(report);
+            if (!options.skip.contains(Measurement.CRASH)) {
+                measureCrashRecovery(report);
             }
         } finally {
             // The table is printed even if the crash test fails, so that the earlier measurements are not lost.
@@ -81,15 +81,15 @@ final class Benchmark {
     private Map<String, String> settings() {
         return Map.of(
                 "REFUNDS_CLIENTS_SHOP_REQUESTSPERSECOND",
-                "" + MOST_A_SECOND,
+                "" + MAX_PER_SECOND,
                 "REFUNDS_PROVIDERS_LEDGER_BASE_URL",
-                Http.url(servers.providerPort),
+                BenchHttp.url(servers.providerPort),
                 "REFUNDS_PROVIDERS_LEDGER_SECRET",
                 servers.secret,
                 "REFUNDS_PROVIDERS_LEDGER_CALLSPERSECOND",
-                "" + MOST_A_SECOND,
+                "" + MAX_PER_SECOND,
                 "REFUNDS_PROVIDERS_LEDGER_READTIMEOUT",
-                Provider.TIMEOUT.toSeconds() + "s",
+                FakeLedger.TIMEOUT.toSeconds() + "s",
                 "REFUNDS_PROVIDERS_LEDGER_CONTRACT_KEYLIFE",
                 "0s");
     }
@@ -103,38 +103,38 @@ final class Benchmark {
         int batch = 2 * CLIENTS;
         // A single refund goes first and loads the classes. A burst would hold every database connection during that
         // loading, and requests would be rejected.
-        for (Load load : loads) {
-            load.keepBusy(load.prepare(1), 1, Long.MAX_VALUE);
+        for (LoadGenerator load : loads) {
+            load.keepBusy(load.preparePayments(1), 1, Long.MAX_VALUE);
             load.awaitFinished();
         }
         int done = 1;
         while (Wait.secondsSince(began) < options.warmUp) {
             servers.progress.say("warming up for " + options.warmUp + " s: " + done + " refunds each");
-            for (Load load : loads) {
-                load.keepBusy(load.prepare(batch), CLIENTS, Long.MAX_VALUE);
+            for (LoadGenerator load : loads) {
+                load.keepBusy(load.preparePayments(batch), CLIENTS, Long.MAX_VALUE);
             }
             done += batch;
         }
-        for (Load load : loads) {
+        for (LoadGenerator load : loads) {
             load.awaitFinished();
         }
         return done;
     }
 
-    private void takeTurn(Load load, Report report) throws Exception {
-        if (!options.skip.contains(Leg.THROUGHPUT)) {
-            report.add(load.design, throughput(load));
+    private void measureRound(LoadGenerator load, Report report) throws Exception {
+        if (!options.skip.contains(Measurement.THROUGHPUT)) {
+            report.add(load.design, measureThroughput(load));
         }
-        if (!options.skip.contains(Leg.LATENCY)) {
+        if (!options.skip.contains(Measurement.LATENCY)) {
             load.sampleLatency(LATENCY_SAMPLES);
-            servers.progress.say("  " + load.design + ": p50 so far " + Figure.P50.format(load.latencies.median()) + " ms");
+            servers.progress.say("  " + load.design + ": p50 so far " + Metric.P50.format(load.latencies.median()) + " ms");
         }
     }
 
-    private Map<Figure, Double> throughput(Load load) throws Exception {
-        List<String> keys = load.prepare(options.seconds * MOST_A_SECOND);
+    private Map<Metric, Double> measureThroughput(LoadGenerator load) throws Exception {
+        List<String> keys = load.preparePayments(options.seconds * MAX_PER_SECOND);
         awaitIdle();
-        Map<Figure, Double> before = counters(load.contender);
+        Map<Metric, Double> before = counters(load.contender);
         double othersBefore = cpuOf(other -> other.design != load.design);
         long began = System.nanoTime();
         List<String> done = load.keepBusy(keys, CLIENTS, options.seconds);
@@ -143,39 +143,39 @@ final class Benchmark {
         double othersMillis = cpuOf(other -> other.design != load.design) - othersBefore;
         awaitIdle();
 
-        Map<Figure, Double> figures = new EnumMap<>(counters(load.contender));
+        Map<Metric, Double> figures = new EnumMap<>(counters(load.contender));
         before.forEach(
                 (figure, first) -> figures.computeIfPresent(figure, (same, last) -> (last - first) / done.size()));
-        figures.put(Figure.THROUGHPUT, done.size() / seconds);
-        figures.put(Figure.REFUNDS, (double) done.size());
-        figures.put(Figure.OTHERS_CPU, 100 * othersMillis / (1000 * seconds));
-        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, HISTORIES)));
+        figures.put(Metric.THROUGHPUT, done.size() / seconds);
+        figures.put(Metric.REFUNDS, (double) done.size());
+        figures.put(Metric.IDLE_CONTENDERS_CPU, 100 * othersMillis / (1000 * seconds));
+        load.contender.temporal.ifPresent(server -> figures.putAll(server.sampleHistories(done, SAMPLED_HISTORIES)));
         servers.progress.say(String.format(
                 Locale.ROOT, "  %s: %.1f refunds a second over %.1f s", load.design, done.size() / seconds, seconds));
         return figures;
     }
 
-    private Map<Figure, Double> counters(Contender contender) throws IOException {
+    private Map<Metric, Double> counters(Contender contender) throws IOException {
         double worker = contender.workerCpu();
-        double database = Cpu.of(servers.mysqlProcess);
+        double database = Cpu.millis(servers.mysqlProcess);
         double temporal = contender.temporalCpu();
         return Map.of(
-                Figure.CPU,
+                Metric.CPU,
                 worker + database + temporal,
-                Figure.WORKER_CPU,
+                Metric.WORKER_CPU,
                 worker,
-                Figure.COMPILER_CPU,
+                Metric.COMPILER_CPU,
                 contender.compilerCpu(),
-                Figure.DATABASE_CPU,
+                Metric.DATABASE_CPU,
                 database,
-                Figure.TEMPORAL_CPU,
+                Metric.TEMPORAL_CPU,
                 temporal,
-                Figure.OWN_CPU,
-                Cpu.of(Optional.of(ProcessHandle.current())),
-                Figure.COMMITS,
-                servers.database.counter("Com_commit"),
-                Figure.STATEMENTS,
-                servers.database.counter("Questions"));
+                Metric.LOAD_GENERATOR_CPU,
+                Cpu.millis(Optional.of(ProcessHandle.current())),
+                Metric.COMMITS,
+                servers.database.statusCounter("Com_commit"),
+                Metric.STATEMENTS,
+                servers.database.statusCounter("Questions"));
     }
 
     private double cpuOf(Predicate<Contender> which) {
@@ -186,7 +186,7 @@ final class Benchmark {
                 .sum();
     }
 
-    /** Waits a few seconds for JIT compilers and servers to go idle. Later work shows in {@link Figure#OTHERS_CPU}. */
+    /** Waits a few seconds for JIT compilers and servers to go idle. Later work shows in {@link Metric#IDLE_CONTENDERS_CPU}. */
     private void awaitIdle() throws InterruptedException {
         long began = System.nanoTime();
         double before;
@@ -200,24 +200,24 @@ final class Benchmark {
      * Kills each contender with calls in flight, restarts them, and counts the refunds that they pay again. They
      * recover at the same time, because recovery is mostly waiting for time-outs and its duration is not measured.
      */
-    private void crash(Report report) throws Exception {
-        for (Load load : loads) {
-            load.killDuring(IN_FLIGHT_AT_KILL);
+    private void measureCrashRecovery(Report report) throws Exception {
+        for (LoadGenerator load : loads) {
+            load.killWithCallsInFlight(IN_FLIGHT_AT_KILL);
             servers.progress.say(load.design + ": killed with " + IN_FLIGHT_AT_KILL + " calls in flight");
         }
         servers.progress.say("restarting, and waiting for time-outs and leases");
         loads.forEach(load -> load.contender.worker.launch());
-        for (Load load : loads) {
+        for (LoadGenerator load : loads) {
             report.add(load.design, load.awaitRecovery(IN_FLIGHT_AT_KILL));
             servers.progress.say(load.design + ": every refund has succeeded");
         }
     }
 
-    private String conditions(int warmUpRefunds) {
-        return servers.machine()
+    private String describeConditions(int warmUpRefunds) {
+        return servers.describeMachine()
                 + "Warm-up: " + warmUpRefunds + " refunds each. Rounds: " + options.rounds + " of " + options.seconds
                 + " s with "
                 + CLIENTS + " clients. Latency: " + options.rounds * LATENCY_SAMPLES + " samples each.\n"
-                + BenchCommand.listed("Skipped", options.skip) + options.conditions();
+                + BenchCommand.describeList("Skipped", options.skip) + options.describeOptions();
     }
 }

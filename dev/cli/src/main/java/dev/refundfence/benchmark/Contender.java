@@ -15,13 +15,13 @@ import java.util.Optional;
 
 /** The processes of one design, with its schema and its Temporal server. */
 final class Contender {
-    private static final List<String> JVM = List.of(
+    private static final List<String> JVM_OPTIONS = List.of(
             // The heap starts at the maximum that Instance sets, so it never grows during a measurement.
             "-Xms512m",
             // Otherwise idle compiler threads end, and their CPU time can no longer be read from /proc.
             "-XX:-UseDynamicNumberOfCompilerThreads");
 
-    private static final List<String> QUICK_COMPILER = List.of(
+    private static final List<String> QUICK_COMPILER_OPTIONS = List.of(
             // The optimising compiler would not finish within the run, which would then measure compiling.
             "-XX:TieredStopAtLevel=1",
             // By default, code that runs once a refund is still interpreted after the warm-up's few hundred refunds:
@@ -31,14 +31,14 @@ final class Contender {
             "-XX:ReservedCodeCacheSize=240m");
 
     final Design design;
-    final Optional<Temporal> temporal;
+    final Optional<ContenderTemporal> temporal;
 
     /** The contender's first application process. */
     final Instance worker;
 
-    private final Http http;
+    private final BenchHttp http;
     private final Progress progress;
-    private final List<String> line = new ArrayList<>(JVM);
+    private final List<String> javaArguments = new ArrayList<>(JVM_OPTIONS);
     private final Map<String, String> environment = new HashMap<>();
 
     /**
@@ -47,20 +47,20 @@ final class Contender {
      * @param settings Refund Fence's environment variables (docs/reference/settings.md) for its provider and its
      *     callers. The other designs read their addresses from the same variables.
      */
-    Contender(Design design, Servers servers, Map<String, String> settings) {
+    Contender(Design design, SharedServers servers, Map<String, String> settings) {
         this.design = design;
         http = servers.http;
         progress = servers.progress;
         BenchCommand options = servers.options;
         temporal = design == Design.BARE
                 ? Optional.empty()
-                : Optional.of(new Temporal(progress, Servers.LOGS.resolve("" + design), options.productionServer));
-        line.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER);
+                : Optional.of(new ContenderTemporal(progress, SharedServers.LOGS.resolve("" + design), options.productionServer));
+        javaArguments.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER_OPTIONS);
         if (design == Design.PRODUCT) {
-            line.addAll(options.productJvm);
-            line.addAll(List.of("-jar", "" + Jars.unpack(options.productJar, servers.folder), "serve"));
+            javaArguments.addAll(options.productJvm);
+            javaArguments.addAll(List.of("-jar", "" + Jars.unpack(options.productJar, servers.folder), "serve"));
         } else {
-            line.addAll(List.of("-cp", System.getProperty("java.class.path"), Baseline.class.getName(), design.name()));
+            javaArguments.addAll(List.of("-cp", System.getProperty("java.class.path"), BaselineMain.class.getName(), design.name()));
         }
         SchemaAccess schema = servers.mysql.createSchema("" + design);
         environment.putAll(settings);
@@ -83,27 +83,27 @@ final class Contender {
         Map<String, String> own = new HashMap<>(environment);
         own.put("SERVER_PORT", "" + port);
         own.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
-        Path log = Servers.LOGS.resolve(design + "/" + name + ".log");
-        var instance = new Instance(progress, new Instance.Recipe("" + design, line, own, port, healthPort, log));
+        Path log = SharedServers.LOGS.resolve(design + "/" + name + ".log");
+        var instance = new Instance(progress, new Instance.Recipe("" + design, javaArguments, own, port, healthPort, log));
         instance.launch();
         return instance;
     }
 
     /** Requests a refund of 15.00 EUR, and returns when it is accepted. {@code key} is also the id of its payment. */
-    void request(String key) throws IOException, InterruptedException {
-        String order = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
-        http.post(worker.url() + "/v1/refunds", key, order);
+    void requestRefund(String key) throws IOException, InterruptedException {
+        String body = "{\"payment_id\":\"" + key + "\",\"amount_minor\":1500,\"currency\":\"EUR\"}";
+        http.post(worker.url() + "/v1/refunds", key, body);
     }
 
     double workerCpu() {
-        return Cpu.of(worker.process());
+        return Cpu.millis(worker.process());
     }
 
     double compilerCpu() throws IOException {
-        return Cpu.ofCompiler(worker.process().orElseThrow().pid());
+        return Cpu.compilerMillis(worker.process().orElseThrow().pid());
     }
 
     double temporalCpu() {
-        return temporal.map(Temporal::cpu).orElse(0.0);
+        return temporal.map(ContenderTemporal::cpu).orElse(0.0);
     }
 }

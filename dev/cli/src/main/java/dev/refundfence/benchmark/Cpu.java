@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /** CPU time (user and system) since a process started, in milliseconds. NaN if the system does not provide it. */
 final class Cpu {
-    private static final int MILLIS_A_TICK = 10;
+    private static final int MILLIS_PER_TICK = 10;
 
     private Cpu() {}
 
-    static double of(Optional<ProcessHandle> process) {
+    static double millis(Optional<ProcessHandle> process) {
         return process.flatMap(found -> found.info().totalCpuDuration())
                 .map(time -> time.toNanos() / 1e6)
                 .orElse(Double.NaN);
@@ -28,7 +28,7 @@ final class Cpu {
     }
 
     /** The CPU time of the JIT compiler's threads in that JVM. It is read from /proc, so it is NaN except on Linux. */
-    static double ofCompiler(long pid) throws IOException {
+    static double compilerMillis(long pid) throws IOException {
         File[] threads = new File("/proc/" + pid + "/task").listFiles();
         if (threads == null) {
             return Double.NaN;
@@ -36,7 +36,7 @@ final class Cpu {
         double millis = 0;
         for (File thread : threads) {
             try {
-                millis += ofCompilerThread(
+                millis += compilerThreadMillis(
                         Files.readString(thread.toPath().resolve("stat"), StandardCharsets.ISO_8859_1));
             } catch (IOException e) {
                 // A thread may end between the listing and the read. It can be skipped, because compiler threads never
@@ -53,10 +53,10 @@ final class Cpu {
      * The user and system time in one thread's {@code stat} line (fields 14 and 15 of proc_pid_stat(5)); 0 unless it is
      * a compiler thread. Fields are counted from the end of the thread's name, which may contain spaces.
      */
-    static long ofCompilerThread(String stat) {
+    static long compilerThreadMillis(String stat) {
         String[] fromThird = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return stat.contains(" CompilerThre")
-                ? (Long.parseLong(fromThird[11]) + Long.parseLong(fromThird[12])) * MILLIS_A_TICK
+                ? (Long.parseLong(fromThird[11]) + Long.parseLong(fromThird[12])) * MILLIS_PER_TICK
                 : 0;
     }
 }

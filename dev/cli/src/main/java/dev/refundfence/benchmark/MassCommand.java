@@ -30,13 +30,13 @@ final class MassCommand implements Callable<Integer> {
     @ParentCommand
     BenchCommand bench;
 
-    @Option(names = "--refunds", paramLabel = "N", description = "The size of the burst.")
+    @Option(names = "--refunds", paramLabel = "N", description = "The number of refunds in the burst.")
     int refunds = 10_000;
 
     @Option(
             names = "--over-http",
             paramLabel = "N",
-            description = "The most of them to request over HTTP. The others are copied into the database beforehand.")
+            description = "How many of them are requested over HTTP at most. The others are copied into the database.")
     int overHttp = 10_000;
 
     @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in calls a second.")
@@ -61,8 +61,8 @@ final class MassCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--seconds and --database-delay must be at least 0, and every other number at least 1");
         }
-        Servers servers = new Servers(bench);
-        MassReport report = new MassReport(limit, servers.machine() + conditions());
+        SharedServers servers = new SharedServers(bench);
+        MassReport report = new MassReport(limit, servers.describeMachine() + describeConditions());
         MassRun product = new MassRun(Design.PRODUCT, servers, this, report);
         boolean sound = product.run(refunds, Math.min(refunds, overHttp), seconds);
         try {
@@ -73,7 +73,7 @@ final class MassCommand implements Callable<Integer> {
             }
         } finally {
             // A failure of the naive workflow must not lose what was measured before it.
-            Path plot = Files.writeString(Servers.LOGS.resolve("mass.svg"), report.plot());
+            Path plot = Files.writeString(SharedServers.LOGS.resolve("mass.svg"), report.plot());
             System.out.println("\n" + report.text() + "\nThe plot: " + plot);
         }
         if (bench.write) {
@@ -82,13 +82,13 @@ final class MassCommand implements Callable<Integer> {
         return sound ? 0 : 1;
     }
 
-    private String conditions() {
+    private String describeConditions() {
         return "Stripe's limit: " + limit + " calls a second. Instances: " + instances
                 + ". The burst's requests say that they are bulk.\n"
                 + (refunds > overHttp
                         ? "The first " + (refunds - overHttp)
                                 + " refunds were not requested, but copied in the database from an accepted one.\n"
                         : "")
-                + bench.conditions();
+                + bench.describeOptions();
     }
 }

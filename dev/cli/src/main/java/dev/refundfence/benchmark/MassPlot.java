@@ -1,8 +1,8 @@
 package dev.refundfence.benchmark;
 
-import dev.refundfence.benchmark.MassReport.Kind;
+import dev.refundfence.benchmark.MassReport.ProbeKind;
 import dev.refundfence.benchmark.MassReport.Probe;
-import dev.refundfence.benchmark.MassReport.Window;
+import dev.refundfence.benchmark.MassReport.MeasuredPeriod;
 import java.util.Locale;
 import java.util.Map;
 
@@ -15,29 +15,29 @@ final class MassPlot {
     private static final int RIGHT = 490;
     private static final int WIDTH = 370;
     private static final int HEIGHT = 160;
-    private static final int ROW = 240;
+    private static final int ROW_HEIGHT = 240;
 
     // The calls' axis ends at this multiple of the limit. The waits' axis is logarithmic, from 0.1 to 1,000 seconds.
-    private static final int LIMITS = 3;
+    private static final int MAX_LIMIT_MULTIPLE = 3;
     private static final int DECADES = 4;
 
     private final StringBuilder shapes = new StringBuilder();
     private final int limit;
-    private int bottom = HEIGHT + 50 - ROW;
+    private int bottom = HEIGHT + 50 - ROW_HEIGHT;
 
     private MassPlot(int limit) {
         this.limit = limit;
     }
 
     /** {@code limit} is in calls a second. */
-    static String of(Map<Design, Window> windows, int limit) {
+    static String svg(Map<Design, MeasuredPeriod> windows, int limit) {
         MassPlot plot = new MassPlot(limit);
         windows.forEach((design, window) -> {
-            plot.bottom += ROW;
-            plot.calls(design, window);
-            plot.waits(window);
+            plot.bottom += ROW_HEIGHT;
+            plot.drawCalls(design, window);
+            plot.drawWaits(window);
         });
-        plot.legend();
+        plot.drawLegend();
         return String.format(Locale.ROOT, """
                 <svg xmlns='http://www.w3.org/2000/svg' width='880' height='%d' font-family='sans-serif' font-size='12'>
                 <rect width='100%%' height='100%%' fill='white'/>
@@ -45,41 +45,41 @@ final class MassPlot {
                 """, plot.bottom + 66, plot.shapes);
     }
 
-    private void calls(Design design, Window window) {
-        frame(LEFT, design.title + ": calls a second at the provider (limit " + limit + ")", window);
+    private void drawCalls(Design design, MeasuredPeriod window) {
+        drawFrame(LEFT, design.title + ": calls a second at the provider (limit " + limit + ")", window);
         int[] counts = new int[window.seconds()];
         window.calls().forEach(time -> counts[time.intValue()]++);
         double width = (double) WIDTH / counts.length;
         for (int second = 0; second < counts.length; second++) {
-            double height = HEIGHT * Math.min(1, (double) counts[second] / (LIMITS * limit));
+            double height = HEIGHT * Math.min(1, (double) counts[second] / (MAX_LIMIT_MULTIPLE * limit));
             draw(
                     "<rect x='%.1f' y='%.1f' width='%.1f' height='%.1f' fill='#afb8c1'/>",
                     LEFT + second * width, bottom - height, width, height);
         }
-        for (int times = 0; times <= LIMITS; times++) {
-            gridLine(LEFT, (double) times / LIMITS, "" + times * limit, times == 1 ? "#cf222e" : "#d0d7de");
+        for (int times = 0; times <= MAX_LIMIT_MULTIPLE; times++) {
+            gridLine(LEFT, (double) times / MAX_LIMIT_MULTIPLE, "" + times * limit, times == 1 ? "#cf222e" : "#d0d7de");
         }
     }
 
-    private void waits(Window window) {
-        frame(RIGHT, "seconds waited, by the time of the request", window);
+    private void drawWaits(MeasuredPeriod window) {
+        drawFrame(RIGHT, "seconds waited, by the time of the request", window);
         for (int decade = 0; decade <= DECADES; decade++) {
             String label = decade == 0 ? "0.1" : "1" + "0".repeat(decade - 1);
             gridLine(RIGHT, (double) decade / DECADES, label, "#d0d7de");
         }
         for (Probe probe : window.probes()) {
-            double share = Math.clamp(Math.log10(10 * probe.waited()) / DECADES, 0, 1);
+            double share = Math.clamp(Math.log10(10 * probe.waitedSeconds()) / DECADES, 0, 1);
             dot(
-                    RIGHT + WIDTH * probe.at() / window.seconds(),
+                    RIGHT + WIDTH * probe.startSecond() / window.seconds(),
                     bottom - HEIGHT * share,
                     probe.kind().colour,
                     probe.done());
         }
     }
 
-    private void legend() {
+    private void drawLegend() {
         int x = LEFT;
-        for (Kind kind : Kind.values()) {
+        for (ProbeKind kind : ProbeKind.values()) {
             dot(x, bottom + 44, kind.colour, true);
             draw("<text x='%d' y='%d'>%s</text>", x + 10, bottom + 48, kind.title);
             x += 210;
@@ -88,7 +88,7 @@ final class MassPlot {
         draw("<text x='%d' y='%d'>still waiting at the end</text>", x + 10, bottom + 48);
     }
 
-    private void frame(int left, String title, Window window) {
+    private void drawFrame(int left, String title, MeasuredPeriod window) {
         draw("<text x='%d' y='%d' font-weight='bold'>%s</text>", left, bottom - HEIGHT - 14, title);
         draw("<text x='%d' y='%d'>0 s</text>", left, bottom + 16);
         draw("<text x='%d' y='%d' text-anchor='end'>%d s</text>", left + WIDTH, bottom + 16, window.seconds());

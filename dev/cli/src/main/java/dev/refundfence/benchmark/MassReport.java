@@ -12,20 +12,20 @@ import java.util.function.Function;
 
 /** The results of a mass refund, as a Markdown table and as a plot. */
 final class MassReport {
-    private static final int STRETCH_SECONDS = 10;
+    private static final int INTERVAL_SECONDS = 10;
 
     /** The rows of the table, in order, each with the format of its cells. */
     enum Row {
         REFUNDS("refunds in the burst", "%,.0f"),
         SECONDS("watched for", "%,.0f s"),
-        ACCEPTED_A_SECOND("accepted a second", "%,.0f"),
-        TURNED_AWAY("requests repeated after a 429 or 503", "%,.0f"),
-        SHARE("share of the limit used", "%.1f %%"),
-        BUSIEST("most calls in ten seconds", "%.2f times the limit"),
+        ACCEPTED_PER_SECOND("accepted a second", "%,.0f"),
+        RETRIED_REQUESTS("requests repeated after a 429 or 503", "%,.0f"),
+        SHARE_OF_LIMIT("share of the limit used", "%.1f %%"),
+        BUSIEST_INTERVAL("most calls in ten seconds", "%.2f times the limit"),
         SAME_CALLER("slowest single refund, same caller", "%.1f s"),
         OTHER_CALLER("slowest single refund, other caller", "%.1f s"),
         RETURN("slowest notice of a returned refund", "%.1f s"),
-        ACTIONS("billable actions a refund", "%.1f"),
+        BILLABLE_ACTIONS("billable actions a refund", "%.1f"),
         STATEMENTS("statements a refund, in the first burst", "%.1f"),
         HEAP_BEFORE("live heap before the burst", "%.0f MiB"),
         HEAP_AFTER("live heap at the end", "%.0f MiB"),
@@ -51,7 +51,7 @@ final class MassReport {
     /**
      * The kinds of probe. A probe is a single refund, or the return of one, that is timed while the burst is waiting.
      */
-    enum Kind {
+    enum ProbeKind {
         SAME_CALLER(Row.SAME_CALLER, "single refund, same caller", "#0969da"),
         OTHER_CALLER(Row.OTHER_CALLER, "single refund, other caller", "#1a7f37"),
         RETURN(Row.RETURN, "returned refund", "#bc4c00");
@@ -60,7 +60,7 @@ final class MassReport {
         final String title;
         final String colour;
 
-        Kind(Row row, String title, String colour) {
+        ProbeKind(Row row, String title, String colour) {
             this.row = row;
             this.title = title;
             this.colour = colour;
@@ -70,21 +70,21 @@ final class MassReport {
     /**
      * The result of one probe.
      *
-     * @param at when it began, in seconds after the burst's start
-     * @param waited in seconds
+     * @param startSecond when it began, in seconds after the burst's start
+     * @param waitedSeconds in seconds
      * @param done false if it was still waiting when the measurement ended
      */
-    record Probe(Kind kind, double at, double waited, boolean done) {}
+    record Probe(ProbeKind kind, double startSecond, double waitedSeconds, boolean done) {}
 
     /**
      * The measured period of one design's burst.
      *
      * @param calls when each call reached the provider, in seconds after the burst's start, ascending
      */
-    record Window(int seconds, List<Double> calls, List<Probe> probes) {}
+    record MeasuredPeriod(int seconds, List<Double> calls, List<Probe> probes) {}
 
     private final Map<Design, Map<Row, String>> cells = new EnumMap<>(Design.class);
-    private final Map<Design, Window> windows = new EnumMap<>(Design.class);
+    private final Map<Design, MeasuredPeriod> windows = new EnumMap<>(Design.class);
     private final int limit;
     private final String conditions;
 
@@ -98,19 +98,19 @@ final class MassReport {
         column(design).put(row, row.format(value));
     }
 
-    void add(Design design, Window window) {
+    void add(Design design, MeasuredPeriod window) {
         windows.put(design, window);
         put(design, Row.SECONDS, window.seconds());
-        put(design, Row.SHARE, 100.0 * callsWithinTheLimit(window) / limit / window.seconds());
-        put(design, Row.BUSIEST, (double) mostInAStretch(window.calls()) / limit / STRETCH_SECONDS);
-        for (Kind kind : Kind.values()) {
+        put(design, Row.SHARE_OF_LIMIT, 100.0 * callsWithinTheLimit(window) / limit / window.seconds());
+        put(design, Row.BUSIEST_INTERVAL, (double) mostCallsInAnInterval(window.calls()) / limit / INTERVAL_SECONDS);
+        for (ProbeKind kind : ProbeKind.values()) {
             List<Probe> probes = window.probes().stream()
                     .filter(probe -> probe.kind() == kind)
                     .toList();
             String over = probes.stream().allMatch(Probe::done) ? "" : "over ";
             probes.stream()
-                    .max(Comparator.comparingDouble(Probe::waited))
-                    .ifPresent(slowest -> column(design).put(kind.row, over + kind.row.format(slowest.waited())));
+                    .max(Comparator.comparingDouble(Probe::waitedSeconds))
+                    .ifPresent(slowest -> column(design).put(kind.row, over + kind.row.format(slowest.waitedSeconds())));
         }
     }
 
@@ -118,21 +118,21 @@ final class MassReport {
      * Counts the calls, but at most what the limit allows in each ten seconds, so that an excess cannot hide a
      * standstill. Example: at 25 calls a second, 500 calls in one interval and none in the next count as 250.
      */
-    private long callsWithinTheLimit(Window window) {
-        int[] counts = new int[Math.ceilDiv(window.seconds(), STRETCH_SECONDS)];
-        window.calls().forEach(time -> counts[time.intValue() / STRETCH_SECONDS]++);
+    private long callsWithinTheLimit(MeasuredPeriod window) {
+        int[] counts = new int[Math.ceilDiv(window.seconds(), INTERVAL_SECONDS)];
+        window.calls().forEach(time -> counts[time.intValue() / INTERVAL_SECONDS]++);
         long within = 0;
-        for (int stretch = 0; stretch < counts.length; stretch++) {
-            int seconds = Math.min(STRETCH_SECONDS, window.seconds() - stretch * STRETCH_SECONDS);
-            within += Math.min(counts[stretch], limit * seconds);
+        for (int interval = 0; interval < counts.length; interval++) {
+            int seconds = Math.min(INTERVAL_SECONDS, window.seconds() - interval * INTERVAL_SECONDS);
+            within += Math.min(counts[interval], limit * seconds);
         }
         return within;
     }
 
-    private static int mostInAStretch(List<Double> calls) {
+    private static int mostCallsInAnInterval(List<Double> calls) {
         int most = 0;
         for (int first = 0, last = 0; last < calls.size(); last++) {
-            while (calls.get(last) - calls.get(first) >= STRETCH_SECONDS) {
+            while (calls.get(last) - calls.get(first) >= INTERVAL_SECONDS) {
                 first++;
             }
             most = Math.max(most, last - first + 1);
@@ -158,13 +158,13 @@ final class MassReport {
 
     /** The charts, as an SVG document. */
     String plot() {
-        return MassPlot.of(windows, limit);
+        return MassPlot.svg(windows, limit);
     }
 
     /** Replaces the mass refund's table in {@code docs/explanation/benchmark.md}, and its picture. */
     void write(Path docs) throws IOException {
         String image = "![Calls at the provider and waiting times, during the burst](../images/benchmark-mass.svg)";
-        Report.replace(docs, "mass results", image + "\n\n" + text());
+        Report.replaceInPage(docs, "mass results", image + "\n\n" + text());
         Files.writeString(docs.resolve("images/benchmark-mass.svg"), plot());
     }
 }

@@ -1,8 +1,8 @@
 package dev.refundfence.benchmark;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.refundfence.benchmark.Baseline.Refund;
-import dev.refundfence.benchmark.MassReport.Kind;
+import dev.refundfence.benchmark.BaselineMain.Refund;
+import dev.refundfence.benchmark.MassReport.ProbeKind;
 import dev.refundfence.benchmark.MassReport.Probe;
 import dev.refundfence.benchmark.MassReport.Row;
 import dev.refundfence.services.Instance;
@@ -35,14 +35,14 @@ import java.util.stream.IntStream;
  */
 final class MassRun {
     private static final int CLIENTS = 8;
-    private static final int HISTORIES = 50;
-    private static final int PAYMENTS_AN_INSERT = 5000;
+    private static final int SAMPLED_HISTORIES = 50;
+    private static final int PAYMENTS_PER_INSERT = 5000;
 
     // Refunds in the large burst that are their payment's second refund. Each takes five calls at Stripe instead of
     // two, so they test whether the rate limit holds when refunds get more expensive. They begin early in the burst.
-    private static final int SECOND_REFUNDS = 125;
-    private static final int SECOND_REFUNDS_FROM = 250;
-    private static final int MOST_RETURNS = 35;
+    private static final int REPEAT_REFUNDS = 125;
+    private static final int FIRST_REPEAT_REFUND_INDEX = 250;
+    private static final int MAX_RETURNS = 35;
 
     private static final int SECONDS_BETWEEN_SINGLES = 5;
     private static final int SECONDS_BETWEEN_RETURNS = 10;
@@ -54,30 +54,30 @@ final class MassRun {
     private final MassCommand options;
     private final MassReport report;
     private final Progress progress;
-    private final Database database;
-    private final Http shop;
-    private final Http otherCaller;
-    private final CountedStripe stripe = new CountedStripe();
+    private final BenchDatabase database;
+    private final BenchHttp shop;
+    private final BenchHttp otherCaller;
+    private final CountingStripe stripe = new CountingStripe();
     private final Contender contender;
     private final List<Instance> instances = new ArrayList<>();
-    private final List<Refund> first = IntStream.range(0, SECOND_REFUNDS + MOST_RETURNS)
+    private final List<Refund> firstBurst = IntStream.range(0, REPEAT_REFUNDS + MAX_RETURNS)
             .mapToObj(number -> refund("first", number, 700))
             .toList();
     private final Set<String> accepted = ConcurrentHashMap.newKeySet();
     private final AtomicInteger requests = new AtomicInteger();
-    private final AtomicInteger turnedAway = new AtomicInteger();
-    private volatile boolean watching = true;
+    private final AtomicInteger retriedRequests = new AtomicInteger();
+    private volatile boolean isMeasuring = true;
 
     /** Starts the contender, and waits until it is ready. */
-    MassRun(Design design, Servers servers, MassCommand options, MassReport report) throws IOException {
+    MassRun(Design design, SharedServers servers, MassCommand options, MassReport report) throws IOException {
         this.design = design;
         this.options = options;
         this.report = report;
         progress = servers.progress;
         database = servers.database;
-        String otherSecret = servers.secret + Http.OTHER_SCOPE;
+        String otherSecret = servers.secret + BenchHttp.OTHER_SCOPE;
         shop = servers.http;
-        otherCaller = new Http(Http.OTHER_SCOPE, otherSecret, Wait.LIMIT);
+        otherCaller = new BenchHttp(BenchHttp.OTHER_SCOPE, otherSecret, Wait.TIMEOUT);
         Map<String, String> settings = stripe.settings(options.limit);
         settings.put("REFUNDS_CLIENTS_OTHER_SECRETS_0", otherSecret);
         contender = new Contender(design, servers, settings);
@@ -107,33 +107,33 @@ final class MassRun {
             database.addCopies(copied);
             copied.forEach(refund -> accepted.add(refund.key()));
         }
-        watch(burst, burst.subList(copied.size(), size), seconds);
+        measureBurst(burst, burst.subList(copied.size(), size), seconds);
         report.put(design, Row.HEAP_AFTER, liveHeapMebibytes());
         Set<String> booked = Set.copyOf(database.succeededRefunds(design));
         List<String> done =
                 burst.stream().map(Refund::key).filter(booked::contains).toList();
         if (!done.isEmpty()) {
-            Map<Figure, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, HISTORIES);
-            report.put(design, Row.ACTIONS, histories.getOrDefault(Figure.ACTIONS, Double.NaN));
+            Map<Metric, Double> histories = contender.temporal.orElseThrow().sampleHistories(done, SAMPLED_HISTORIES);
+            report.put(design, Row.BILLABLE_ACTIONS, histories.getOrDefault(Metric.BILLABLE_ACTIONS, Double.NaN));
         }
         instances.forEach(Instance::kill);
         stripe.close();
-        return countMoney();
+        return reportPayouts();
     }
 
     private void runFirstBurst(boolean keepTemplate) throws Exception {
-        progress.say(design + ": a first burst of " + first.size() + " refunds, to its end");
-        register(Http.SCOPE, first);
+        progress.say(design + ": a first burst of " + firstBurst.size() + " refunds, to its end");
+        addPayments(BenchHttp.SCOPE, firstBurst);
         // A single refund goes first and loads the classes. A burst would hold every database connection meanwhile.
-        request(Http.SCOPE, first.getFirst(), false);
-        Wait.until("the first refund has succeeded", 100, () -> database.succeeded(design) == 1);
-        double before = database.counter("Questions");
-        requestAll(first.subList(1, first.size()));
+        request(BenchHttp.SCOPE, firstBurst.getFirst(), false);
+        Wait.until("the first refund has succeeded", 100, () -> database.succeededCount(design) == 1);
+        double before = database.statusCounter("Questions");
+        requestAll(firstBurst.subList(1, firstBurst.size()));
         if (keepTemplate) {
-            database.keepAsTemplate(first.getLast().key());
+            database.keepAsTemplate(firstBurst.getLast().key());
         }
-        Wait.until("the first burst has succeeded", 100, () -> database.succeeded(design) == first.size());
-        report.put(design, Row.STATEMENTS, (database.counter("Questions") - before) / (first.size() - 1));
+        Wait.until("the first burst has succeeded", 100, () -> database.succeededCount(design) == firstBurst.size());
+        report.put(design, Row.STATEMENTS, (database.statusCounter("Questions") - before) / (firstBurst.size() - 1));
     }
 
     private List<Refund> prepareBurst(int size) {
@@ -141,17 +141,17 @@ final class MassRun {
         List<Refund> burst = new ArrayList<>(IntStream.range(0, size)
                 .mapToObj(number -> refund("burst", number, 1500))
                 .toList());
-        register(Http.SCOPE, burst);
-        int from = Math.min(SECOND_REFUNDS_FROM, size / 4);
-        for (int i = 0; i < Math.min(SECOND_REFUNDS, size / 2); i++) {
+        addPayments(BenchHttp.SCOPE, burst);
+        int from = Math.min(FIRST_REPEAT_REFUND_INDEX, size / 4);
+        for (int i = 0; i < Math.min(REPEAT_REFUNDS, size / 2); i++) {
             Refund own = burst.get(from + i);
-            burst.set(from + i, new Refund(own.key(), first.get(i).payment(), own.amountMinor()));
+            burst.set(from + i, new Refund(own.key(), firstBurst.get(i).payment(), own.amountMinor()));
         }
         return burst;
     }
 
     /** Requests the burst and sends probes, until the time is over or the provider has paid the whole burst. */
-    private void watch(List<Refund> burst, List<Refund> toRequest, int seconds) throws Exception {
+    private void measureBurst(List<Refund> burst, List<Refund> toRequest, int seconds) throws Exception {
         long began = System.nanoTime();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             try {
@@ -170,31 +170,31 @@ final class MassRun {
                             .count();
                     lastPaidAt = paidNow > paid ? second : lastPaidAt;
                     paid = paidNow;
-                    if (second - lastPaidAt > Wait.LIMIT.toSeconds()) {
-                        throw new TimeoutException("the burst stands still; see " + Servers.LOGS);
+                    if (second - lastPaidAt > Wait.TIMEOUT.toSeconds()) {
+                        throw new TimeoutException("the burst stands still; see " + SharedServers.LOGS);
                     }
                     if (second % SECONDS_BETWEEN_REPORTS == 0) {
-                        progress.say(design + ": " + (accepted.size() - first.size()) + " accepted, " + paid
+                        progress.say(design + ": " + (accepted.size() - firstBurst.size()) + " accepted, " + paid
                                 + " of the burst paid, " + unfinished(probes) + " probes waiting");
                     }
                 }
-                List<Double> calls = stripe.calls(began, began + TimeUnit.SECONDS.toNanos(second));
+                List<Double> calls = stripe.callTimes(began, began + TimeUnit.SECONDS.toNanos(second));
                 report.put(design, Row.REFUNDS, burst.size());
-                report.put(design, Row.ACCEPTED_A_SECOND, toRequest.size() / intake.get());
-                report.add(design, new MassReport.Window(second, calls, finish(probes)));
+                report.put(design, Row.ACCEPTED_PER_SECOND, toRequest.size() / intake.get());
+                report.add(design, new MassReport.MeasuredPeriod(second, calls, collectProbes(probes)));
             } finally {
-                watching = false;
+                isMeasuring = false;
             }
         }
     }
 
-    private List<Probe> finish(List<Future<Probe>> probes) throws Exception {
+    private List<Probe> collectProbes(List<Future<Probe>> probes) throws Exception {
         long began = System.nanoTime();
         Wait.until(
                 "the last probes have had their time",
                 100,
                 () -> unfinished(probes) == 0 || Wait.secondsSince(began) > SECONDS_OF_GRACE);
-        watching = false;
+        isMeasuring = false;
         List<Probe> results = new ArrayList<>();
         for (Future<Probe> probe : probes) {
             results.add(probe.get());
@@ -210,39 +210,39 @@ final class MassRun {
     private Optional<Callable<Probe>> probeAt(int second, long began) {
         int returns = second / SECONDS_BETWEEN_RETURNS;
         if (second % SECONDS_BETWEEN_SINGLES == 2) {
-            return Optional.of(() -> single(Kind.SAME_CALLER, Http.SCOPE, second, began));
+            return Optional.of(() -> probeSingleRefund(ProbeKind.SAME_CALLER, BenchHttp.SCOPE, second, began));
         } else if (second % SECONDS_BETWEEN_SINGLES == 4) {
-            return Optional.of(() -> single(Kind.OTHER_CALLER, Http.OTHER_SCOPE, second, began));
-        } else if (second % SECONDS_BETWEEN_RETURNS == 5 && returns < MOST_RETURNS && design == Design.PRODUCT) {
-            return Optional.of(() -> returned(first.get(SECOND_REFUNDS + returns), began));
+            return Optional.of(() -> probeSingleRefund(ProbeKind.OTHER_CALLER, BenchHttp.OTHER_SCOPE, second, began));
+        } else if (second % SECONDS_BETWEEN_RETURNS == 5 && returns < MAX_RETURNS && design == Design.PRODUCT) {
+            return Optional.of(() -> probeReturn(firstBurst.get(REPEAT_REFUNDS + returns), began));
         }
         return Optional.empty();
     }
 
     /** Times a single refund, from its request until it is recorded as succeeded. */
-    private Probe single(Kind kind, String scope, int number, long began) throws Exception {
+    private Probe probeSingleRefund(ProbeKind kind, String scope, int number, long began) throws Exception {
         Refund refund = refund(scope, number, 1500);
-        register(scope, List.of(refund));
+        addPayments(scope, List.of(refund));
         long asked = System.nanoTime();
         request(scope, refund, false);
-        return await(
+        return awaitProbe(
                 kind, began, asked, () -> stripe.hasPaid(refund.key()) && database.hasSucceeded(design, refund.key()));
     }
 
     /** Times a return, from the moment when the bank returns a paid refund until the HTTP API shows it as returned. */
-    private Probe returned(Refund refund, long began) throws Exception {
+    private Probe probeReturn(Refund refund, long began) throws Exception {
         long returned = System.nanoTime();
-        stripe.giveBack(refund.payment(), nextUrl());
-        return await(Kind.RETURN, began, returned, () -> {
+        stripe.returnRefund(refund.payment(), nextUrl());
+        return awaitProbe(ProbeKind.RETURN, began, returned, () -> {
             String answer = shop.sendSigned("GET", nextUrl() + "/v1/refunds/" + refund.key(), null, "")
                     .body();
-            return Http.JSON.readTree(answer).path("state").asText().equals("returned");
+            return BenchHttp.JSON.readTree(answer).path("state").asText().equals("returned");
         });
     }
 
-    private Probe await(Kind kind, long began, long since, Callable<Boolean> isDone) throws Exception {
+    private Probe awaitProbe(ProbeKind kind, long began, long since, Callable<Boolean> isDone) throws Exception {
         boolean done = isDone.call();
-        while (!done && watching) {
+        while (!done && isMeasuring) {
             // The longer a probe has waited, the more rarely it polls, so that many waiting probes cause no load. That
             // adds at most 50 ms plus 5 % to the measured wait.
             Thread.sleep(50 + Math.round(50 * Wait.secondsSince(since)));
@@ -255,9 +255,9 @@ final class MassRun {
     private double requestAll(List<Refund> refunds) throws Exception {
         long began = System.nanoTime();
         Queue<Refund> left = new ConcurrentLinkedQueue<>(refunds);
-        Wait.forAll(CLIENTS, client -> () -> {
-            for (Refund refund = left.poll(); refund != null && watching; refund = left.poll()) {
-                request(Http.SCOPE, refund, true);
+        Wait.inParallel(CLIENTS, client -> () -> {
+            for (Refund refund = left.poll(); refund != null && isMeasuring; refund = left.poll()) {
+                request(BenchHttp.SCOPE, refund, true);
             }
             return client;
         });
@@ -265,14 +265,14 @@ final class MassRun {
     }
 
     private void request(String scope, Refund refund, boolean bulk) throws Exception {
-        ObjectNode body = Http.JSON
+        ObjectNode body = BenchHttp.JSON
                 .createObjectNode()
                 .put("payment_id", refund.payment())
                 .put("amount_minor", refund.amountMinor())
                 .put("currency", "EUR");
-        Http caller = scope.equals(Http.SCOPE) ? shop : otherCaller;
+        BenchHttp caller = scope.equals(BenchHttp.SCOPE) ? shop : otherCaller;
         String json = (bulk ? body.put("bulk", true) : body).toString();
-        turnedAway.addAndGet(caller.requestRefund(this::nextUrl, refund.key(), json, 200));
+        retriedRequests.addAndGet(caller.requestRefund(this::nextUrl, refund.key(), json, 200));
         accepted.add(refund.key());
     }
 
@@ -280,22 +280,22 @@ final class MassRun {
      * Reports how many refunds the provider paid once, twice or not yet, and returns whether all is well. A refund
      * counts as lost if it was accepted, is not paid, and is no longer open in the database.
      */
-    private boolean countMoney() {
+    private boolean reportPayouts() {
         Set<String> unpaid = new HashSet<>(accepted);
         unpaid.removeIf(stripe::hasPaid);
-        report.put(design, Row.TURNED_AWAY, turnedAway.get());
+        report.put(design, Row.RETRIED_REQUESTS, retriedRequests.get());
         report.put(design, Row.PAID, accepted.size() - unpaid.size());
         report.put(design, Row.UNPAID, unpaid.size());
-        report.put(design, Row.PAID_TWICE, stripe.paidTwice());
+        report.put(design, Row.PAID_TWICE, stripe.duplicates());
         // The naive workflow has no reviews, and its accepted refunds need not have a row yet.
         if (design != Design.PRODUCT) {
-            return stripe.paidTwice() == 0;
+            return stripe.duplicates() == 0;
         }
         database.openRefunds().forEach(unpaid::remove);
-        long people = database.neededAPerson();
+        long reviewsAndCases = database.countReviewsAndCases();
         report.put(design, Row.LOST, unpaid.size());
-        report.put(design, Row.NEEDED_A_PERSON, (double) people);
-        return stripe.paidTwice() == 0 && unpaid.isEmpty() && people == 0;
+        report.put(design, Row.NEEDED_A_PERSON, (double) reviewsAndCases);
+        return stripe.duplicates() == 0 && unpaid.isEmpty() && reviewsAndCases == 0;
     }
 
     /**
@@ -319,12 +319,12 @@ final class MassRun {
         return most / (1024.0 * 1024);
     }
 
-    private void register(String scope, List<Refund> refunds) {
+    private void addPayments(String scope, List<Refund> refunds) {
         List<String> payments = refunds.stream().map(Refund::payment).toList();
         payments.forEach(stripe::capture);
-        for (int from = 0; from < payments.size(); from += PAYMENTS_AN_INSERT) {
-            List<String> some = payments.subList(from, Math.min(payments.size(), from + PAYMENTS_AN_INSERT));
-            database.addPayments(design, scope, Database.AT_STRIPE, some);
+        for (int from = 0; from < payments.size(); from += PAYMENTS_PER_INSERT) {
+            List<String> some = payments.subList(from, Math.min(payments.size(), from + PAYMENTS_PER_INSERT));
+            database.addPayments(design, scope, BenchDatabase.STRIPE_PAYMENT, some);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.refundfence.benchmark;
 
-import dev.refundfence.benchmark.Baseline.Refund;
+import dev.refundfence.benchmark.BaselineMain.Refund;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.activity.LocalActivityOptions;
@@ -20,7 +20,7 @@ import java.time.Duration;
 public final class NaiveWorkflow {
     private static final String QUEUE = "refunds";
     private static final String LIMITED_QUEUE = "stripe";
-    private static final Duration STEP = Provider.TIMEOUT.plusSeconds(1);
+    private static final Duration ACTIVITY_TIMEOUT = FakeLedger.TIMEOUT.plusSeconds(1);
 
     // Enough that no refund waits for a poller or a slot; the default of five pollers is not.
     private static final int POLLERS = 16;
@@ -28,7 +28,7 @@ public final class NaiveWorkflow {
 
     /** The workflow of one refund. */
     @WorkflowInterface
-    public interface Run {
+    public interface RefundFlow {
         @WorkflowMethod
         void refund(Refund refund) throws Exception;
     }
@@ -43,27 +43,27 @@ public final class NaiveWorkflow {
         void complete(Refund refund, String receipt) throws SQLException;
     }
 
-    private record ThreeSteps(boolean local, boolean limited) implements Run {
+    private record ThreeSteps(boolean local, boolean limited) implements RefundFlow {
         @Override
         public void refund(Refund refund) throws Exception {
             Steps steps = local || limited
                     ? Workflow.newLocalActivityStub(
                             Steps.class,
                             LocalActivityOptions.newBuilder()
-                                    .setStartToCloseTimeout(STEP)
+                                    .setStartToCloseTimeout(ACTIVITY_TIMEOUT)
                                     .build())
-                    : on(QUEUE);
+                    : activitiesOn(QUEUE);
             steps.store(refund);
-            String receipt = (limited ? on(LIMITED_QUEUE) : steps).send(refund);
+            String receipt = (limited ? activitiesOn(LIMITED_QUEUE) : steps).send(refund);
             steps.complete(refund, receipt);
         }
 
-        private static Steps on(String queue) {
+        private static Steps activitiesOn(String queue) {
             return Workflow.newActivityStub(
                     Steps.class,
                     ActivityOptions.newBuilder()
                             .setTaskQueue(queue)
-                            .setStartToCloseTimeout(STEP)
+                            .setStartToCloseTimeout(ACTIVITY_TIMEOUT)
                             .build());
         }
     }
@@ -74,9 +74,9 @@ public final class NaiveWorkflow {
      * With {@code local} the activities are local ones, and workflows start eagerly. At Stripe the send waits on a rate-limited task
      * queue, and the other two activities are local, because two cores could not reach the limit otherwise.
      */
-    static Baseline.Intake startWorker(Steps steps, boolean local) {
-        boolean limited = Baseline.usesStripe();
-        WorkflowClient client = Temporal.connect(Baseline.setting("TEMPORAL_ADDRESS"));
+    static BaselineMain.Intake startWorker(Steps steps, boolean local) {
+        boolean limited = BaselineMain.usesStripe();
+        WorkflowClient client = ContenderTemporal.connect(BaselineMain.environmentVariable("TEMPORAL_ADDRESS"));
         WorkerFactory factory = WorkerFactory.newInstance(client);
         Worker worker = factory.newWorker(
                 QUEUE,
@@ -88,13 +88,13 @@ public final class NaiveWorkflow {
                         .setMaxConcurrentLocalActivityExecutionSize(SLOTS)
                         // A cold JVM can stall for longer than the default of one second. Temporal would then fail the
                         // workflow task and run its local activities again, which pays twice.
-                        .setDefaultDeadlockDetectionTimeout(STEP.toMillis())
+                        .setDefaultDeadlockDetectionTimeout(ACTIVITY_TIMEOUT.toMillis())
                         .build());
-        worker.registerWorkflowImplementationFactory(Run.class, () -> new ThreeSteps(local, limited));
+        worker.registerWorkflowImplementationFactory(RefundFlow.class, () -> new ThreeSteps(local, limited));
         worker.registerActivitiesImplementations(steps);
         if (limited) {
             WorkerOptions limit = WorkerOptions.newBuilder()
-                    .setMaxTaskQueueActivitiesPerSecond(Integer.parseInt(Baseline.setting(CountedStripe.LIMIT)))
+                    .setMaxTaskQueueActivitiesPerSecond(Integer.parseInt(BaselineMain.environmentVariable(CountingStripe.RATE_LIMIT_VARIABLE)))
                     .build();
             factory.newWorker(LIMITED_QUEUE, limit).registerActivitiesImplementations(steps);
         }
@@ -102,10 +102,10 @@ public final class NaiveWorkflow {
         return refund -> {
             WorkflowOptions options = WorkflowOptions.newBuilder()
                     .setTaskQueue(QUEUE)
-                    .setWorkflowId(Temporal.workflowId(refund.key()))
+                    .setWorkflowId(ContenderTemporal.workflowId(refund.key()))
                     .setDisableEagerExecution(!local)
                     .build();
-            client.newUntypedWorkflowStub(Run.class.getSimpleName(), options).start(refund);
+            client.newUntypedWorkflowStub(RefundFlow.class.getSimpleName(), options).start(refund);
         };
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.benchmark;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.benchmark.Baseline.Refund;
+import dev.refundfence.benchmark.BaselineMain.Refund;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -19,15 +19,15 @@ final class PlainSteps implements NaiveWorkflow.Steps {
     static final String BY_KEY = " WHERE operation_key = ?";
 
     final HikariDataSource pool = new HikariDataSource();
-    private final Http http =
-            new Http(Http.SCOPE, Baseline.setting("REFUNDS_CLIENTS_SHOP_SECRETS_0"), Provider.TIMEOUT);
+    private final BenchHttp http =
+            new BenchHttp(BenchHttp.SCOPE, BaselineMain.environmentVariable("REFUNDS_CLIENTS_SHOP_SECRETS_0"), FakeLedger.TIMEOUT);
     private final String provider =
-            Baseline.setting(Baseline.usesStripe() ? CountedStripe.ADDRESS : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
+            BaselineMain.environmentVariable(BaselineMain.usesStripe() ? CountingStripe.BASE_URL_VARIABLE : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
 
     PlainSteps() throws SQLException {
-        pool.setJdbcUrl(Baseline.setting("REFUNDS_DB_URL"));
-        pool.setUsername(Baseline.setting("REFUNDS_DB_USER"));
-        pool.setPassword(Baseline.setting("REFUNDS_DB_PASSWORD"));
+        pool.setJdbcUrl(BaselineMain.environmentVariable("REFUNDS_DB_URL"));
+        pool.setUsername(BaselineMain.environmentVariable("REFUNDS_DB_USER"));
+        pool.setPassword(BaselineMain.environmentVariable("REFUNDS_DB_PASSWORD"));
         // The same settings as Refund Fence's pool for writes, so that the comparison is fair.
         pool.setMaximumPoolSize(30);
         pool.setAutoCommit(false);
@@ -55,7 +55,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
                 "INSERT IGNORE INTO refund_jobs (scope, operation_key, payment_id, amount_minor) VALUES (?, ?, ?, ?)";
         String reserve = "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
-            if (update(connection, insert, Http.SCOPE, refund.key(), refund.payment(), refund.amountMinor())) {
+            if (update(connection, insert, BenchHttp.SCOPE, refund.key(), refund.payment(), refund.amountMinor())) {
                 update(connection, reserve, refund.amountMinor(), refund.payment());
             }
             connection.commit();
@@ -64,7 +64,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
 
     @Override
     public String send(Refund refund) throws IOException, InterruptedException {
-        return Baseline.usesStripe() ? sendToStripe(refund) : sendToLedger(refund);
+        return BaselineMain.usesStripe() ? sendToStripe(refund) : sendToLedger(refund);
     }
 
     /** Makes one request to Stripe. Refund Fence makes two, because it reads the payment first. */
@@ -72,7 +72,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
         String form = "payment_intent=" + refund.payment() + "&amount=" + refund.amountMinor()
                 + "&metadata[operation_key]=" + refund.key();
         HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(provider + "/v1/refunds"))
-                .header("Authorization", "Bearer " + Baseline.setting("REFUNDS_PROVIDERS_STRIPE_API_KEY"))
+                .header("Authorization", "Bearer " + BaselineMain.environmentVariable("REFUNDS_PROVIDERS_STRIPE_API_KEY"))
                 .header("Idempotency-Key", refund.key())
                 .POST(HttpRequest.BodyPublishers.ofString(form)));
         if (answer.statusCode() != 200) {
@@ -82,17 +82,17 @@ final class PlainSteps implements NaiveWorkflow.Steps {
     }
 
     private String sendToLedger(Refund refund) throws IOException, InterruptedException {
-        ObjectNode order = Http.JSON
+        ObjectNode body = BenchHttp.JSON
                 .createObjectNode()
                 .put("ref_tx", refund.payment())
                 .put("account_id", "wallet")
                 .put("amount_minor", refund.amountMinor())
                 .put("currency", "EUR");
-        return http.post(provider + Provider.SEND, refund.key(), order.toString());
+        return http.post(provider + FakeLedger.SEND, refund.key(), body.toString());
     }
 
     String lookUp(Refund refund) throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.get(provider + Provider.LOOK_UP + refund.key());
+        HttpResponse<String> answer = http.get(provider + FakeLedger.LOOK_UP + refund.key());
         if (answer.statusCode() != 200) {
             throw new IOException("a call was begun, but the provider does not know " + refund.key());
         }

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 
 /** The results, as a Markdown table and as a picture. */
 final class Report {
-    private static final List<Figure> DRAWN = List.of(Figure.THROUGHPUT, Figure.CPU, Figure.DUPLICATES);
+    private static final List<Metric> PLOTTED = List.of(Metric.THROUGHPUT, Metric.CPU, Metric.DUPLICATES);
 
-    private record Cell(Figure figure, Design design) {}
+    private record Cell(Metric figure, Design design) {}
 
     private final Map<Cell, Samples> cells = new HashMap<>();
     private final List<Design> designs;
@@ -27,28 +27,28 @@ final class Report {
         this.conditions = conditions;
     }
 
-    void add(Design design, Map<Figure, Double> figures) {
+    void add(Design design, Map<Metric, Double> figures) {
         figures.forEach((figure, value) -> samples(figure, design).add(value));
     }
 
     /** The median of that figure over the rounds; NaN if it was not measured. */
-    double median(Figure figure, Design design) {
+    double median(Metric figure, Design design) {
         return samples(figure, design).median();
     }
 
-    private Samples samples(Figure figure, Design design) {
+    private Samples samples(Metric figure, Design design) {
         return cells.computeIfAbsent(new Cell(figure, design), cell -> new Samples());
     }
 
     String text() {
         StringBuilder text =
                 new StringBuilder(row("median (range)", design -> design.title)).append(row("---", design -> "---:"));
-        for (Figure figure : Figure.values()) {
-            if (largest(figure).isPresent()) {
+        for (Metric figure : Metric.values()) {
+            if (largestMedian(figure).isPresent()) {
                 text.append(row(figure.title, design -> samples(figure, design).format(figure)));
             }
         }
-        double ratio = median(Figure.THROUGHPUT, Design.PRODUCT) / median(Figure.THROUGHPUT, Design.NAIVE);
+        double ratio = median(Metric.THROUGHPUT, Design.PRODUCT) / median(Metric.THROUGHPUT, Design.NAIVE);
         if (!Double.isNaN(ratio)) {
             text.append(String.format(
                     Locale.ROOT, "\nRefund Fence closes %.2f times the naive workflow's refunds a second.\n", ratio));
@@ -67,7 +67,7 @@ final class Report {
                 .collect(Collectors.joining("", "| " + title + " |", "\n"));
     }
 
-    private OptionalDouble largest(Figure figure) {
+    private OptionalDouble largestMedian(Metric figure) {
         return designs.stream()
                 .mapToDouble(design -> median(figure, design))
                 .filter(Double::isFinite)
@@ -76,12 +76,12 @@ final class Report {
 
     /** Replaces the main table in {@code docs/explanation/benchmark.md}, and its picture. */
     void write(Path docs) throws IOException {
-        replace(docs, "results", "![The main rows of the table as bars](../images/benchmark.svg)\n\n" + text());
+        replaceInPage(docs, "results", "![The main rows of the table as bars](../images/benchmark.svg)\n\n" + text());
         Files.writeString(docs.resolve("images/benchmark.svg"), picture());
     }
 
     /** Replaces the text between the two HTML comments in the benchmark's page that mark this part's begin and end. */
-    static void replace(Path docs, String part, String text) throws IOException {
+    static void replaceInPage(Path docs, String part, String text) throws IOException {
         String begin = "<!-- " + part + " -->\n";
         String end = "<!-- end of " + part + " -->";
         Path page = docs.resolve("explanation/benchmark.md");
@@ -95,7 +95,7 @@ final class Report {
     private String picture() {
         StringBuilder shapes = new StringBuilder();
         int y = 0;
-        for (Figure figure : DRAWN) {
+        for (Metric figure : PLOTTED) {
             y += 36;
             shapes.append("<text x='16' y='" + y + "' font-weight='bold'>" + figure.title + "</text>\n");
             for (Design design : designs) {
@@ -110,9 +110,9 @@ final class Report {
                 """, y + 24, shapes);
     }
 
-    private String bar(Figure figure, Design design, int y) {
+    private String bar(Metric figure, Design design, int y) {
         long width = Math.round(
-                400 * median(figure, design) / Math.max(1, largest(figure).orElse(1)));
+                400 * median(figure, design) / Math.max(1, largestMedian(figure).orElse(1)));
         String colour = design == Design.PRODUCT ? "#0969da" : "#afb8c1";
         return "<text x='16' y='" + y + "'>" + design.title + "</text>"
                 + "<rect x='180' y='" + (y - 14) + "' width='" + width + "' height='18' fill='" + colour + "'/>"

@@ -28,7 +28,7 @@ final class Samples {
     }
 
     /** The median, with the range where there is one. */
-    String format(Figure figure) {
+    String format(Metric figure) {
         String least = figure.format(percentile(0));
         String most = figure.format(percentile(100));
         return figure.format(median()) + (least.equals(most) ? "" : " (" + least + "-" + most + ")");

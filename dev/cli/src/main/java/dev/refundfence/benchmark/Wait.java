@@ -14,22 +14,22 @@ import java.util.stream.IntStream;
 /** Waiting for other processes and threads. */
 final class Wait {
     /** Long enough for a JVM's cold start and for the recovery of a killed worker's refunds, on a busy machine. */
-    static final Duration LIMIT = Duration.ofMinutes(3);
+    static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private Wait() {}
 
     static void until(String what, int everyMillis, Callable<Boolean> condition) throws Exception {
         long began = System.nanoTime();
         while (!condition.call()) {
-            if (secondsSince(began) > LIMIT.toSeconds()) {
-                throw new TimeoutException("timed out waiting until " + what + "; see " + Servers.LOGS);
+            if (secondsSince(began) > TIMEOUT.toSeconds()) {
+                throw new TimeoutException("timed out waiting until " + what + "; see " + SharedServers.LOGS);
             }
             Thread.sleep(everyMillis);
         }
     }
 
     /** Runs {@code count} tasks concurrently, and throws if one of them failed. */
-    static <T> List<T> forAll(int count, IntFunction<Callable<T>> task) throws Exception {
+    static <T> List<T> inParallel(int count, IntFunction<Callable<T>> task) throws Exception {
         List<T> results = new ArrayList<>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (Future<T> result :

@@ -28,16 +28,16 @@ import java.util.stream.IntStream;
 final class CancelledEvent implements AutoCloseable {
 
     private static final String PROVIDER = "stripe";
-    private static final String TICKET = "pi_ticket";
-    private static final int LOSES_EVERY = 5;
+    private static final String TICKET_PREFIX = "pi_ticket";
+    private static final int LOSE_EVERY_NTH_REPLY = 5;
     private static final List<Long> PRICES_MINOR = List.of(4_500L, 8_900L, 12_900L);
     // More than twice any price, so that Stripe would not refuse a second refund.
     private static final long CAPTURED_MINOR = 30_000;
 
     final int tickets;
     private final StandInStripe stripe = new StandInStripe();
-    private final Set<String> tried = new HashSet<>();
-    private final Set<String> unfunded = new HashSet<>();
+    private final Set<String> ticketsReceived = new HashSet<>();
+    private final Set<String> refusedForFunds = new HashSet<>();
     private final Map<String, Long> singlesRequestedAt = new HashMap<>();
     private int requests;
     private int lostReplies;
@@ -47,8 +47,8 @@ final class CancelledEvent implements AutoCloseable {
 
     CancelledEvent(int tickets) throws IOException {
         this.tickets = tickets;
-        IntStream.range(0, tickets).forEach(number -> stripe.capture(TICKET + number, CAPTURED_MINOR, "EUR"));
-        stripe.beforeRefunding(this::receive);
+        IntStream.range(0, tickets).forEach(number -> stripe.capture(TICKET_PREFIX + number, CAPTURED_MINOR, "EUR"));
+        stripe.beforeRefunding(this::onRefundRequest);
     }
 
     /** Adds the provider to the plan, with a rate limit at which the sends take at least 40 seconds from 500 tickets up. */
@@ -60,7 +60,7 @@ final class CancelledEvent implements AutoCloseable {
     /** The file of refunds. Each line carries its payment. */
     String file() {
         return IntStream.range(0, tickets)
-                .mapToObj(number -> "ticket-" + number + "," + PROVIDER + "," + TICKET + number + "," + CAPTURED_MINOR
+                .mapToObj(number -> "ticket-" + number + "," + PROVIDER + "," + TICKET_PREFIX + number + "," + CAPTURED_MINOR
                         + "," + price(number) + ",EUR\n")
                 .collect(Collectors.joining(
                         "", "operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n", ""));
@@ -70,24 +70,24 @@ final class CancelledEvent implements AutoCloseable {
         return PRICES_MINOR.get(number % PRICES_MINOR.size());
     }
 
-    private synchronized void receive(String payment) {
-        if (!payment.startsWith(TICKET)) {
+    private synchronized void onRefundRequest(String payment) {
+        if (!payment.startsWith(TICKET_PREFIX)) {
             Long requestedAt = singlesRequestedAt.remove(payment);
             if (requestedAt != null) {
                 slowestSingleNanos = Math.max(slowestSingleNanos, System.nanoTime() - requestedAt);
             }
             return;
         }
-        tried.add(payment);
+        ticketsReceived.add(payment);
         if (!stripe.moved(payment).isEmpty()) {
             stripe.forgetKeys();
         }
         if (isBalanceEmpty) {
-            unfunded.add(payment);
+            refusedForFunds.add(payment);
             stripe.lackFunds(payment);
         }
         requests++;
-        if (lostReplies < requests / LOSES_EVERY) {
+        if (lostReplies < requests / LOSE_EVERY_NTH_REPLY) {
             lostReplies++;
             stripe.injectFaults(payment, StandIn.Fault.REPLY_IS_LOST);
         }
@@ -101,12 +101,12 @@ final class CancelledEvent implements AutoCloseable {
     /** Returns how many tickets Stripe had refused. */
     synchronized int topUp() {
         isBalanceEmpty = false;
-        unfunded.forEach(stripe::topUp);
-        return unfunded.size();
+        refusedForFunds.forEach(stripe::topUp);
+        return refusedForFunds.size();
     }
 
     /** Requests the refund of a payment that has nothing to do with the event, and does not wait for its send. */
-    void requestSingle(Stack stack) {
+    void requestSingleRefund(Stack stack) {
         String payment;
         synchronized (this) {
             payment = "pi_single" + singles++;
@@ -138,8 +138,8 @@ final class CancelledEvent implements AutoCloseable {
     }
 
     /** For how many tickets Stripe has received a request. */
-    synchronized int ticketsTried() {
-        return tried.size();
+    synchronized int receivedTicketCount() {
+        return ticketsReceived.size();
     }
 
     synchronized int lostReplies() {
@@ -153,25 +153,25 @@ final class CancelledEvent implements AutoCloseable {
      * @param paidTwice Stripe's refunds beyond the first of each ticket
      * @param differences tickets whose line is missing, or names another outcome, amount or refund than Stripe has
      */
-    record Comparison(Sum atProvider, Sum inFile, Map<String, Long> outcomes, long paidTwice, long differences) {}
+    record Comparison(RefundTotal atProvider, RefundTotal inFile, Map<String, Long> outcomes, long paidTwice, long differences) {}
 
     Comparison compareWith(Path result) {
-        List<CsvRow> lines = ShopFiles.read(result);
+        List<CsvRow> lines = ExampleFile.read(result);
         Map<String, CsvRow> byPayment =
                 lines.stream().collect(Collectors.toMap(line -> line.text("provider_payment_id"), line -> line));
-        Sum atProvider = Sum.NOTHING;
-        Sum inFile = Sum.NOTHING;
+        RefundTotal atProvider = RefundTotal.ZERO;
+        RefundTotal inFile = RefundTotal.ZERO;
         long paidTwice = 0;
         long differences = 0;
         for (int number = 0; number < tickets; number++) {
-            List<Long> moved = stripe.moved(TICKET + number);
-            CsvRow line = byPayment.get(TICKET + number);
-            atProvider = moved.stream().reduce(atProvider, Sum::and, Sum::plus);
+            List<Long> moved = stripe.moved(TICKET_PREFIX + number);
+            CsvRow line = byPayment.get(TICKET_PREFIX + number);
+            atProvider = moved.stream().reduce(atProvider, RefundTotal::plusRefund, RefundTotal::plus);
             paidTwice += Math.max(0, moved.size() - 1);
             if (line != null && line.text("outcome").equals("paid")) {
-                inFile = inFile.and(line.whole("amount_minor"));
+                inFile = inFile.plusRefund(line.whole("amount_minor"));
                 boolean agrees = moved.equals(List.of(line.whole("amount_minor")))
-                        && stripe.refundIds(TICKET + number).equals(List.of(line.text("provider_refund_id")));
+                        && stripe.refundIds(TICKET_PREFIX + number).equals(List.of(line.text("provider_refund_id")));
                 differences += agrees ? 0 : 1;
             } else if (line == null || !moved.isEmpty()) {
                 differences++;

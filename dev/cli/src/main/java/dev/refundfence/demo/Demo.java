@@ -3,7 +3,7 @@ package dev.refundfence.demo;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.startup.DatabaseStart;
 import dev.refundfence.client.HttpRefundClient;
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -47,9 +47,9 @@ final class Demo implements Callable<Integer> {
     private static final int REFUNDS = 60;
     private static final int TICKETS = 500;
     // With fewer tickets, the batch could end before the demo has injected its last fault.
-    private static final int FEWEST_TICKETS = 300;
+    private static final int MIN_TICKETS = 300;
 
-    private static final String NEXT = """
+    private static final String WHAT_TO_TRY_NEXT = """
 
             What to try next
               ./refunds demo --keep              decide two stuck refunds in a browser, and see them in Temporal's UI
@@ -71,8 +71,8 @@ final class Demo implements Callable<Integer> {
             names = "--refunds",
             paramLabel = "N",
             description = "The first N of the file's 300 lines (" + REFUNDS
-                    + ", which show every story). With --mass, the number of tickets (" + TICKETS + ", at least "
-                    + FEWEST_TICKETS + ").")
+                    + ", enough for every fault). With --mass, the number of tickets (" + TICKETS + ", at least "
+                    + MIN_TICKETS + ").")
     private @Nullable Integer refunds;
 
     @Option(
@@ -90,9 +90,9 @@ final class Demo implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        int least = mass ? FEWEST_TICKETS : 1;
-        if (size() < least) {
-            throw new IllegalArgumentException("--refunds must be at least " + least + ", but is " + size());
+        int least = mass ? MIN_TICKETS : 1;
+        if (refundCount() < least) {
+            throw new IllegalArgumentException("--refunds must be at least " + least + ", but is " + refundCount());
         }
         if (mass && !List.of(LEDGER, "stripe").contains(provider)) {
             throw new IllegalArgumentException("--mass runs only at the fake Stripe; leave out --provider");
@@ -100,24 +100,24 @@ final class Demo implements Callable<Integer> {
         return run(System.out, keep) ? ExitStatus.DONE : ExitStatus.WRONG;
     }
 
-    private int size() {
+    private int refundCount() {
         return Objects.requireNonNullElse(refunds, mass ? TICKETS : REFUNDS);
     }
 
     /**
-     * Runs the demo, and returns whether the records agree and nothing is left open. With {@code forPeople} it also
+     * Runs the demo, and returns whether the records agree and nothing is left open. With {@code leaveReviews} it also
      * leaves two refunds in manual review, for the user to decide at the desk.
      */
-    boolean run(PrintStream out, boolean forPeople) throws IOException {
+    boolean run(PrintStream out, boolean leaveReviews) throws IOException {
         StackPlan plan = plan(Folders.home().resolve(".cache/demo/" + System.currentTimeMillis()));
         if (mass) {
-            try (CancelledEvent event = new CancelledEvent(size())) {
-                return runOn(event.addTo(plan), out, stack -> refund(event, stack, plan.folder(), out));
+            try (CancelledEvent event = new CancelledEvent(refundCount())) {
+                return runOnNewStack(event.addTo(plan), out, stack -> runMassDemo(event, stack, plan.folder(), out));
             }
         }
         try (StandInShop shop = provider.equals(LEDGER) ? null : new StandInShop(provider)) {
-            return runOn(
-                    shop == null ? plan : shop.addTo(plan), out, stack -> demonstrate(stack, shop, forPeople, out));
+            return runOnNewStack(
+                    shop == null ? plan : shop.addTo(plan), out, stack -> demonstrate(stack, shop, leaveReviews, out));
         }
     }
 
@@ -125,7 +125,7 @@ final class Demo implements Callable<Integer> {
         boolean play(Stack stack) throws IOException;
     }
 
-    private boolean runOn(StackPlan plan, PrintStream out, Script script) throws IOException {
+    private boolean runOnNewStack(StackPlan plan, PrintStream out, Script script) throws IOException {
         long started = System.nanoTime();
         Path folder = plan.folder();
         boolean clean;
@@ -140,7 +140,7 @@ final class Demo implements Callable<Integer> {
                 StackState.ofThisProcess(stack.addresses()).save(folder);
                 stayUp(stack, out);
             } else if (clean) {
-                out.print(NEXT);
+                out.print(WHAT_TO_TRY_NEXT);
             }
         }
         tidyUp(folder, clean, out);
@@ -166,46 +166,46 @@ final class Demo implements Callable<Integer> {
         return StackPlan.passing(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 
-    private boolean refund(CancelledEvent event, Stack stack, Path folder, PrintStream out)
+    private boolean runMassDemo(CancelledEvent event, Stack stack, Path folder, PrintStream out)
             throws IOException {
         out.println("the provider is our own fake of Stripe, and the contract's waits are cut to seconds\n");
-        try (OurRecords records = new OurRecords(stack.applicationSchema())) {
+        try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
             return new MassDemo(stack, event, records, out)
                     .run(noKill ? Set.of() : Set.of(MassDemo.Phase.SENDS), folder.resolve("festival.result.csv"));
         }
     }
 
-    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean forPeople, PrintStream out) {
+    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean leaveReviews, PrintStream out) {
         List<RefundOrder> orders =
-                ShopFiles.refunds(
+                ExampleFile.refunds(
                                 Folders.home().resolve("examples/refunds.csv"),
                                 stack.client().scope())
                         .stream()
-                        .limit(size())
+                        .limit(refundCount())
                         .toList();
-        List<PaidOrder> payments = ShopFiles.payments(Folders.home().resolve("examples/refunds.csv"));
+        List<ShopPayment> payments = ExampleFile.payments(Folders.home().resolve("examples/refunds.csv"));
         if (shop != null) {
             out.println("the provider is our own stand-in for " + provider
                     + ", and the contract's waits are cut to seconds");
-            if (!shop.takesKeys()) {
+            if (!shop.hasIdempotencyKeys()) {
                 out.println(
                         "only-refunder is on; without it a person would decide each partial refund whose reply is lost");
             }
             shop.sendWebhooksTo(stack);
-            List<PaidOrder> taken = shop.payments(payments);
+            List<ShopPayment> taken = shop.payments(payments);
             return new Demonstration(stack, shop, !noKill, out).run(shop.orders(orders, taken), taken);
         }
-        LedgerShop ledger =
-                new LedgerShop(stack.ledger().url(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
+        DemoLedger ledger =
+                new DemoLedger(stack.ledger().url(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
         Demonstration demonstration = new Demonstration(stack, ledger, !noKill, out);
         boolean clean = demonstration.run(orders, payments);
         if (clean) {
-            try (OurRecords records = new OurRecords(stack.applicationSchema())) {
+            try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
                 clean = new LateWorker(stack, ledger, records, out).run();
             }
         }
-        if (clean && forPeople) {
-            demonstration.leaveTwoForPeople();
+        if (clean && leaveReviews) {
+            demonstration.leaveTwoInReview();
         }
         return clean;
     }

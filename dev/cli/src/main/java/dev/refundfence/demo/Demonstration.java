@@ -5,7 +5,7 @@ import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundOrder;
 import java.io.PrintStream;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintStream out) {
 
     private static final Duration TIME_LIMIT = Duration.ofMinutes(5);
-    private static final Duration STUCK = Duration.ofMinutes(1);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /**
@@ -37,23 +37,23 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
      *
      * @param paid all payments of the shop; only those that {@code orders} refer to are captured
      */
-    boolean run(List<RefundOrder> orders, List<PaidOrder> paid) {
+    boolean run(List<RefundOrder> orders, List<ShopPayment> paid) {
         return run(
                 orders,
                 paid,
-                payments -> provider.takesKeys()
-                        ? Scenario.all(orders, payments, provider.hasLookUp())
-                        : Scenario.withoutKeys());
+                payments -> provider.hasIdempotencyKeys()
+                        ? FaultScenario.all(orders, payments, provider.hasLookUp())
+                        : FaultScenario.withoutKeys());
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
-    boolean run(List<RefundOrder> orders, List<PaidOrder> paid, Function<List<PaidOrder>, List<Scenario>> plan) {
+    boolean run(List<RefundOrder> orders, List<ShopPayment> paid, Function<List<ShopPayment>, List<FaultScenario>> plan) {
         Set<String> wanted = orders.stream().map(RefundOrder::paymentId).collect(Collectors.toSet());
-        List<PaidOrder> payments = paid.stream()
+        List<ShopPayment> payments = paid.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
                 .toList();
         out.printf(Locale.ROOT, "%nA shop registers %d payments.%n", payments.size());
-        CompletableFuture<Void> taken = CompletableFuture.runAsync(() -> payments.forEach(provider::take));
+        CompletableFuture<Void> taken = CompletableFuture.runAsync(() -> payments.forEach(provider::capture));
         register(payments);
         taken.join();
         out.printf(
@@ -61,25 +61,25 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 "It asks for %d refunds, at a provider that fails on purpose.%s%n",
                 orders.size(),
                 kill ? " Half way, the application is killed." : "");
-        List<Scenario> scenarios = plan.apply(payments);
+        List<FaultScenario> scenarios = plan.apply(payments);
         provider.inject(scenarios);
 
-        Submission.Result submitted = submit(orders, kill ? this::killAndRestart : () -> {});
-        try (OurRecords records = new OurRecords(stack.applicationSchema())) {
-            long returns = scenarios.stream().filter(Scenario::isReturn).count();
+        RefundSubmitter.Result submitted = submit(orders, kill ? this::killAndRestart : () -> {});
+        try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
+            long returns = scenarios.stream().filter(FaultScenario::isReturn).count();
             awaitEnd(records, submitted.accepted(), returns);
             List<Long> injectionCounts = provider.injectionCounts();
             // Clearing the faults makes hidden refunds visible, so that they are counted.
             provider.inject(List.of());
             Map<String, String> currencies =
-                    payments.stream().collect(Collectors.toMap(PaidOrder::paymentId, PaidOrder::currency));
+                    payments.stream().collect(Collectors.toMap(ShopPayment::paymentId, ShopPayment::currency));
             Report report = new Report(
                     currencies,
-                    submitted.asked(),
-                    provider.movedByPayment(payments),
+                    submitted.totalsByPayment(),
+                    provider.paidByPayment(payments),
                     provider.returnedByPayment(payments),
                     records.bookedByPayment(),
-                    records.states());
+                    records.refundsByState());
             printFaults(scenarios, injectionCounts.iterator(), records);
             submitted.printRefusals(out);
             report.print(out);
@@ -91,13 +91,13 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
      * Leaves two refunds in manual review, because the provider reports a wrong amount for them. One waits for a
      * decision, and the other for the approval of a proposed decision.
      */
-    void leaveTwoForPeople() {
-        List<PaidOrder> payments = List.of(
-                new PaidOrder("pay-9001", "ledger", "shopper-9001/order-9001", 24_900, "EUR"),
-                new PaidOrder("pay-9002", "ledger", "shopper-9002/order-9002", 6_450, "GBP"));
-        payments.forEach(provider::take);
+    void leaveTwoInReview() {
+        List<ShopPayment> payments = List.of(
+                new ShopPayment("pay-9001", "ledger", "shopper-9001/order-9001", 24_900, "EUR"),
+                new ShopPayment("pay-9002", "ledger", "shopper-9002/order-9002", 6_450, "GBP"));
+        payments.forEach(provider::capture);
         register(payments);
-        provider.inject(payments.stream().map(Scenario::forPerson).toList());
+        provider.inject(payments.stream().map(FaultScenario::causingReview).toList());
         List<RefundOrder> orders = payments.stream()
                 .map(paid -> new RefundOrder(
                         stack.client().scope(),
@@ -109,19 +109,19 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                         null))
                 .toList();
         submit(orders, () -> {});
-        Reviewer reviewer = new Reviewer(stack);
-        long deadline = System.nanoTime() + STUCK.toNanos();
-        while (reviewer.waiting() < orders.size() && System.nanoTime() < deadline) {
+        DemoOperators reviewer = new DemoOperators(stack);
+        long deadline = System.nanoTime() + STALL_TIMEOUT.toNanos();
+        while (reviewer.openReviewCount() < orders.size() && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         reviewer.proposeBooking(orders.getLast());
-        out.printf(Locale.ROOT, "%n%d more refunds are left waiting for a person at the desk%n", reviewer.waiting());
+        out.printf(Locale.ROOT, "%n%d more refunds are left waiting for a person at the desk%n", reviewer.openReviewCount());
     }
 
     /** Registers the payments with the application, as the shop's checkout would. */
-    private void register(List<PaidOrder> orders) {
+    private void register(List<ShopPayment> orders) {
         HttpRefundClient shop = Demo.client(stack);
-        for (PaidOrder order : orders) {
+        for (ShopPayment order : orders) {
             var captured = new Money(order.capturedMinor(), order.currency());
             var payment = new NewPayment(order.paymentId(), order.provider(), order.providerPaymentId(), captured);
             if (shop.register(payment) instanceof Registration.Refused refused) {
@@ -130,8 +130,8 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    private Submission.Result submit(List<RefundOrder> orders, Runnable half) {
-        try (Submission submission = new Submission(stack)) {
+    private RefundSubmitter.Result submit(List<RefundOrder> orders, Runnable half) {
+        try (RefundSubmitter submission = new RefundSubmitter(stack)) {
             return submission.submit(orders, half);
         }
     }
@@ -142,37 +142,37 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     }
 
     /** Waits until all these refunds are closed, and this many are known to be returned. */
-    private void awaitEnd(OurRecords records, List<RefundOrder> accepted, long returned) {
-        Reviewer reviewer = new Reviewer(stack);
+    private void awaitEnd(ApplicationTables records, List<RefundOrder> accepted, long returned) {
+        DemoOperators reviewer = new DemoOperators(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
-        long stuckAt = System.nanoTime() + STUCK.toNanos();
+        long stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
         try (Bar bar = new Bar("closing", accepted.size())) {
             while (System.nanoTime() < deadline) {
-                Map<String, Long> states = records.states();
+                Map<String, Long> states = records.refundsByState();
                 bar.reach(accepted.size() - Report.undecided(states));
                 // A refund whose reply was lost and that was returned before its look-up is never booked: it ends as
                 // failed.
                 if (Report.undecided(states) == 0 && records.failedOrReturned() >= returned) {
                     return;
                 }
-                if (provider.takesKeys()) {
+                if (provider.hasIdempotencyKeys()) {
                     reviewer.lookUpAgain();
                 } else {
-                    askAgain(reviewer.decideByTheTotal());
+                    requestAgain(reviewer.decideByRefundedTotal());
                 }
                 // On a busy machine, Temporal's embedded test server can refuse a workflow run's tasks for ever
                 // ("invalid history builder state"). Restarting the workflows gets them going again.
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");
                     accepted.forEach(reviewer::unwedge);
-                    stuckAt = System.nanoTime() + STUCK.toNanos();
+                    stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
     }
 
-    private void askAgain(List<RefundOrder> unsent) {
+    private void requestAgain(List<RefundOrder> unsent) {
         if (!unsent.isEmpty()) {
             unsent.forEach(order ->
                     out.println("a request never left, and operators have ended its refund; the shop asks again: "
@@ -181,14 +181,14 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    private void printFaults(List<Scenario> scenarios, Iterator<Long> injectionCounts, OurRecords records) {
+    private void printFaults(List<FaultScenario> scenarios, Iterator<Long> injectionCounts, ApplicationTables records) {
         out.printf("%nWhat went wrong, how often, and what became of it%n");
-        for (Scenario scenario : scenarios) {
+        for (FaultScenario scenario : scenarios) {
             long times = scenario.faults().stream()
                     .mapToLong(fault -> injectionCounts.next())
                     .min()
                     .orElse(0);
-            printRow(times, scenario.what(), scenario.then());
+            printRow(times, scenario.description(), scenario.outcome());
         }
         if (kill) {
             printRow(

@@ -17,13 +17,13 @@ public final class DevMain {
     // MySQL's driver makes it print a notice about tracing. A logger keeps its level only while it is referenced.
     private static final Logger TRACING = Logger.getLogger("io.opentelemetry");
 
-    private static final Set<String> ON_THEIR_OWN_SERVERS = Set.of("demo", "up", "bench");
+    private static final Set<String> COMMANDS_WITH_OWN_SERVERS = Set.of("demo", "up", "bench");
 
     private DevMain() {}
 
     public static void main(String[] arguments) {
         TRACING.setLevel(Level.WARNING);
-        if (arguments.length > 0 && ON_THEIR_OWN_SERVERS.contains(arguments[0])) {
+        if (arguments.length > 0 && COMMANDS_WITH_OWN_SERVERS.contains(arguments[0])) {
             List<String> ignored = ProductionVariables.removeFromThisJvm();
             if (!ignored.isEmpty()) {
                 System.err.println("refunds: " + arguments[0] + " starts servers of its own, and ignores "
@@ -44,7 +44,7 @@ public final class DevMain {
             line.addSubcommand(name, line.getCommandSpec().removeSubcommand(name));
             if (name.equals("serve")) {
                 // Its --key=value settings look like options.
-                line.addSubcommand(new CommandLine(new Ledger()).setUnmatchedOptionsArePositionalParams(true));
+                line.addSubcommand(new CommandLine(new LedgerSubcommand()).setUnmatchedOptionsArePositionalParams(true));
             }
         }
         IExecutionExceptionHandler others = line.getExecutionExceptionHandler();

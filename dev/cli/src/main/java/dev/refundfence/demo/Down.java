@@ -17,7 +17,7 @@ final class Down implements Callable<Integer> {
     @Override
     public Integer call() {
         Progress progress = Progress.to(System.out);
-        Optional<StackState> running = StackState.running(LocalStack.folder());
+        Optional<StackState> running = StackState.findRunning(LocalStack.folder());
         if (running.isEmpty()) {
             progress.say("no stack is running (looked in " + LocalStack.folder() + ")");
             return ExitStatus.DONE;

@@ -1,6 +1,6 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import java.util.List;
 import java.util.Map;
 
@@ -8,7 +8,7 @@ import java.util.Map;
 interface FaultyProvider {
 
     /** Captures the payment at the provider. Idempotent. */
-    void take(PaidOrder order);
+    void capture(ShopPayment order);
 
     /** Whether the provider can be asked what became of a refund. */
     default boolean hasLookUp() {
@@ -16,19 +16,19 @@ interface FaultyProvider {
     }
 
     /** Whether the provider accepts an idempotency key with each refund. */
-    default boolean takesKeys() {
+    default boolean hasIdempotencyKeys() {
         return true;
     }
 
     /** Replaces the active faults. */
-    void inject(List<Scenario> scenarios);
+    void inject(List<FaultScenario> scenarios);
 
     /** How often each fault was injected, in the order of the scenarios. */
     List<Long> injectionCounts();
 
     /** Paid refunds that were not returned, by payment. */
-    Map<String, Sum> movedByPayment(List<PaidOrder> orders);
+    Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders);
 
     /** Returned refunds, by payment. */
-    Map<String, Sum> returnedByPayment(List<PaidOrder> orders);
+    Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders);
 }

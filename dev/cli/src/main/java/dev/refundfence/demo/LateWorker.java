@@ -7,7 +7,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
@@ -45,12 +45,12 @@ import java.util.concurrent.locks.LockSupport;
  * <p>Worker A runs outside Temporal on purpose. Temporal usually drops a stalled worker's task before that worker
  * reaches the fence.
  */
-record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStream out) {
+record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, PrintStream out) {
 
-    private static final String NAME = "maria-1";
+    private static final String ID = "maria-1";
     private static final Money AMOUNT = new Money(3_000, "EUR");
-    private static final PaidOrder PAID =
-            new PaidOrder(NAME, "ledger", "maria/" + NAME, AMOUNT.minor(), AMOUNT.currency());
+    private static final ShopPayment PAYMENT =
+            new ShopPayment(ID, "ledger", "maria/" + ID, AMOUNT.minor(), AMOUNT.currency());
     private static final Duration LEASE = Duration.ofSeconds(12);
     private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -58,13 +58,13 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
     /** Returns whether the late reply was kept, the late write refused, and the refund paid once. */
     boolean run() {
         out.printf("%nOne worker stalls, and wakes too late%n");
-        ledger.take(PAID);
-        ledger.setFaults(PAID.debit(), List.of(Map.of("do", "webhook_never")));
-        Demo.client(stack).register(new NewPayment(NAME, PAID.provider(), PAID.providerPaymentId(), AMOUNT));
+        ledger.capture(PAYMENT);
+        ledger.setFaults(PAYMENT.debit(), List.of(Map.of("do", "webhook_never")));
+        Demo.client(stack).register(new NewPayment(ID, PAYMENT.provider(), PAYMENT.providerPaymentId(), AMOUNT));
         SchemaAccess schema = stack.applicationSchema();
         try (HikariDataSource pool =
                 Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {
-            return stallAndWake(new Transactions(pool), new RefundKey(new Scope(stack.client().scope()), new OperationKey(NAME)));
+            return stallAndWake(new Transactions(pool), new RefundKey(new Scope(stack.client().scope()), new OperationKey(ID)));
         }
     }
 
@@ -72,10 +72,10 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
         ProviderGateway provider = provider();
         var calls = new FencedCalls(database, any -> provider.contract(), any -> provider.account(), LEASE);
         // Blocks worker B for five seconds. Otherwise it could take the refund between its acceptance and A's claim.
-        records.useUpRateLimit(PAID.provider(), Duration.ofSeconds(5));
+        records.useUpRateLimit(PAYMENT.provider(), Duration.ofSeconds(5));
         var noLimits = new DailyLimits(Map.of());
         var intake = new RefundIntake(database, any -> provider.contract(), noLimits, Map.of(), null, request -> {});
-        intake.accept(new RefundRequest(key, NAME, AMOUNT, RefundRequest.Extras.NONE));
+        intake.accept(new RefundRequest(key, ID, AMOUNT, RefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
         ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);
         Fence fence = Objects.requireNonNull(claim.fence());
@@ -83,7 +83,7 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
         }
-        ProviderGateway.ProviderResult heard = provider.send(begun.order(), begun.sending());
+        ProviderGateway.ProviderResult sent = provider.send(begun.order(), begun.sending());
         out.printf(
                 "  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n",
                 AMOUNT, fence.attempt());
@@ -92,15 +92,15 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
                 "" + LEASE.toSeconds());
 
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
-        while (!records.state(NAME).equals("succeeded") && System.nanoTime() < deadline) {
+        while (!records.state(ID).equals("succeeded") && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         out.printf(
                 "  Worker B takes over, and asks the ledger before it sends anything (%s).%n",
-                String.join("; ", records.calls(NAME)));
+                String.join("; ", records.calls(ID)));
 
         FencedCalls.Stored stored =
-                calls.store(new CallResult(key, fence, NextAction.SEND, heard.outcome(), heard.reply()));
+                calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.reply()));
         boolean kept = stored == FencedCalls.Stored.LATE;
         out.printf("  A wakes, and stores its reply: %s.%n", kept ? "kept as evidence" : stored);
         WriteAnswer written = new FencedWrites(database, "A", any -> provider.contract()).write(fence);
@@ -108,11 +108,11 @@ record LateWorker(Stack stack, LedgerShop ledger, OurRecords records, PrintStrea
         out.printf(
                 "  A writes its result as attempt %s: %s.%n",
                 fence.attempt(), refused ? "REFUSED, because no row has that attempt any more" : written.result());
-        Sum paid = ledger.movedByPayment(List.of(PAID)).getOrDefault(NAME, Sum.NOTHING);
+        RefundTotal paid = ledger.paidByPayment(List.of(PAYMENT)).getOrDefault(ID, RefundTotal.ZERO);
         out.printf(
                 "  The refund is %s. Refunds at the ledger: %s, of %s in all.%n",
-                records.state(NAME), "" + paid.count(), new Money(paid.minor(), AMOUNT.currency()));
-        return kept && refused && paid.equals(new Sum(1, AMOUNT.minor()));
+                records.state(ID), "" + paid.count(), new Money(paid.minor(), AMOUNT.currency()));
+        return kept && refused && paid.equals(new RefundTotal(1, AMOUNT.minor()));
     }
 
     private ProviderGateway provider() {

@@ -31,9 +31,9 @@ final class MassDemo {
     }
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-    private static final Duration BETWEEN_SINGLES = Duration.ofSeconds(3);
-    private static final Duration STUCK = Duration.ofMinutes(2);
+    private static final Duration STATUS_INTERVAL = Duration.ofMillis(500);
+    private static final Duration SINGLE_REFUND_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
     private static final int SINGLES_IN_THE_PAUSE = 5;
     private static final Map<String, Long> EXPECTED_ACTIONS =
             Map.of("upload_batch", 1L, "approve_batch", 1L, "pause_batch", 1L, "resume_batch", 1L, "report_top_up", 1L);
@@ -55,20 +55,20 @@ final class MassDemo {
 
     private final Stack stack;
     private final CancelledEvent event;
-    private final OurRecords records;
+    private final ApplicationTables records;
     private final PrintStream out;
     private final RestClient uploader;
     private final RestClient approver;
     private final long began = System.nanoTime();
-    private long id;
+    private long batchId;
 
-    MassDemo(Stack stack, CancelledEvent event, OurRecords records, PrintStream out) {
+    MassDemo(Stack stack, CancelledEvent event, ApplicationTables records, PrintStream out) {
         this.stack = stack;
         this.event = event;
         this.records = records;
         this.out = out;
-        uploader = Reviewer.login(stack, stack.operators().first());
-        approver = Reviewer.login(stack, stack.operators().second());
+        uploader = DemoOperators.login(stack, stack.operators().first());
+        approver = DemoOperators.login(stack, stack.operators().second());
     }
 
     /**
@@ -85,23 +85,23 @@ final class MassDemo {
         if (kills.contains(Phase.ACCEPTANCE)) {
             killDuring("the acceptance", "accepted_lines", event.tickets / 4);
         }
-        awaitPaid(20);
+        awaitPercentPaid(20);
         if (kills.contains(Phase.SENDS)) {
             await("the single refunds", event::haveSinglesArrived);
             stack.application().kill();
-            say("kill -9 during the sends, after " + event.ticketsTried() + " lines");
+            say("kill -9 during the sends, after " + event.receivedTicketCount() + " lines");
             stack.application().start();
         }
-        awaitPaid(40);
+        awaitPercentPaid(40);
         boolean hasPauseHeld = pauseAndResume();
-        awaitPaid(60);
+        awaitPercentPaid(60);
         runOutOfBalance();
 
         Comparison comparison = finish(result);
         Map<String, Long> actions = records.operatorActions();
         long reviews = records.resolutionsAndCases();
         out.println(
-                "People, by the audit log: " + counts(actions) + ". Decisions of reviews, and cases: " + reviews + ".");
+                "People, by the audit log: " + formatCounts(actions) + ". Decisions of reviews, and cases: " + reviews + ".");
         return comparison.differences() == 0
                 && comparison.atProvider().count() == event.tickets
                 && hasPauseHeld
@@ -110,7 +110,7 @@ final class MassDemo {
     }
 
     void upload() {
-        id = Objects.requireNonNull(uploader.post()
+        batchId = Objects.requireNonNull(uploader.post()
                         .uri(
                                 "/batches?scope={scope}&name=festival.csv",
                                 stack.client().scope())
@@ -121,21 +121,21 @@ final class MassDemo {
                 .id();
         say("an event is cancelled, and an operator has uploaded " + event.tickets + " refunds with their payments");
         // This password opens only this stack, which listens on loopback and ends with this process.
-        out.println("        watch at " + stack.applicationUrl() + "/desk/batch?id=" + id + "\n        as "
+        out.println("        watch at " + stack.applicationUrl() + "/desk/batch?id=" + batchId + "\n        as "
                 + stack.operators().first().name() + ", password "
                 + stack.operators().first().secret());
     }
 
     void approve() {
-        await("the check", () -> records.batchCursor(id, "checked_lines") == event.tickets);
-        post("/batches/" + id + "/start", Map.of("digest", Objects.requireNonNull(read().digest())));
+        await("the check", () -> records.batchProgress(batchId, "checked_lines") == event.tickets);
+        post("/batches/" + batchId + "/start", Map.of("digest", Objects.requireNonNull(readBatch().digest())));
         say("a second operator has approved the preview; Stripe loses a fifth of its replies");
     }
 
     private void killDuring(String phase, String cursor, int afterLines) {
-        await(phase, () -> records.batchCursor(id, cursor) >= afterLines);
+        await(phase, () -> records.batchProgress(batchId, cursor) >= afterLines);
         stack.application().kill();
-        long reached = records.batchCursor(id, cursor);
+        long reached = records.batchProgress(batchId, cursor);
         if (reached == event.tickets) {
             throw new IllegalStateException(phase + " had ended before the kill; use more lines");
         }
@@ -143,54 +143,54 @@ final class MassDemo {
         stack.application().start();
     }
 
-    void awaitPaid(int percent) {
-        watch(batch -> 100 * batch.paid() >= (long) percent * event.tickets);
+    void awaitPercentPaid(int percent) {
+        watchUntil(batch -> 100 * batch.paid() >= (long) percent * event.tickets);
     }
 
     /** Returns whether Stripe got no further line of the batch while several single refunds were sent. */
     private boolean pauseAndResume() {
-        post("/batches/" + id + "/pause", Map.of("reason", "the organiser is on the phone"));
+        post("/batches/" + batchId + "/pause", Map.of("reason", "the organiser is on the phone"));
         // A send that began just before the pause may still reach Stripe. One single refund gives such sends time to be
         // recorded, before they are counted.
         sendSingle();
-        long begun = records.sendsBegun(id);
+        long begun = records.sendsBegun(batchId);
         for (int i = 1; i < SINGLES_IN_THE_PAUSE; i++) {
             sendSingle();
         }
-        long further = Math.max(0, event.ticketsTried() - begun);
-        post("/batches/" + id + "/resume", Map.of());
+        long further = Math.max(0, event.receivedTicketCount() - begun);
+        post("/batches/" + batchId + "/resume", Map.of());
         say("paused and resumed; meanwhile Stripe got " + SINGLES_IN_THE_PAUSE + " single refunds and " + further
                 + " further lines");
         return further == 0;
     }
 
     private void sendSingle() {
-        event.requestSingle(stack);
+        event.requestSingleRefund(stack);
         await("a single refund", event::haveSinglesArrived);
     }
 
     private void runOutOfBalance() {
         event.emptyBalance();
-        watch(batch -> "low_balance".equals(batch.pause()));
+        watchUntil(batch -> "low_balance".equals(batch.pause()));
         int refused = event.topUp();
         post("/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"));
         say("the balance ran out, and the batch paused itself after " + refused + " refusals; one top-up is reported");
     }
 
     void cancel() {
-        post("/batches/" + id + "/cancel", Map.of("reason", "the event takes place after all"));
-        say("cancelled after " + event.ticketsTried() + " lines");
+        post("/batches/" + batchId + "/cancel", Map.of("reason", "the event takes place after all"));
+        say("cancelled after " + event.receivedTicketCount() + " lines");
     }
 
     /** Waits for the batch's end, saves its result file, and prints how it compares with Stripe's records. */
     Comparison finish(Path result) throws IOException {
-        watch(batch -> batch.ended_at() != null);
+        watchUntil(batch -> batch.ended_at() != null);
         await("the single refunds", event::haveSinglesArrived);
         say("the batch has ended");
         Files.write(
                 result,
                 Objects.requireNonNull(uploader.get()
-                        .uri("/batches/{id}/result", id)
+                        .uri("/batches/{id}/result", batchId)
                         .retrieve()
                         .body(byte[].class)));
         Comparison comparison = event.compareWith(result);
@@ -203,9 +203,9 @@ final class MassDemo {
                 differences: %d   paid twice: %d   replies lost: %d
                 %d single refunds were requested meanwhile; the slowest reached Stripe after %.1f s.
                 """,
-                comparison.atProvider().show("EUR"),
-                comparison.inFile().show("EUR"),
-                counts(comparison.outcomes()),
+                comparison.atProvider().format("EUR"),
+                comparison.inFile().format("EUR"),
+                formatCounts(comparison.outcomes()),
                 comparison.differences(),
                 comparison.paidTwice(),
                 event.lostReplies(),
@@ -215,22 +215,22 @@ final class MassDemo {
     }
 
     /** Shows the batch's progress, and requests a single refund every few seconds. */
-    private void watch(Predicate<Batch> isDone) {
+    private void watchUntil(Predicate<Batch> isDone) {
         long movedAt = System.nanoTime();
         long singleAt = movedAt;
         try (Bar bar = new Bar("paid", event.tickets)) {
-            Batch batch = read();
+            Batch batch = readBatch();
             bar.reach(batch.paid());
             while (!isDone.test(batch)) {
-                if (batch.ended_at() != null || System.nanoTime() - movedAt > STUCK.toNanos()) {
+                if (batch.ended_at() != null || System.nanoTime() - movedAt > STALL_TIMEOUT.toNanos()) {
                     throw new IllegalStateException("the batch stands still: " + batch);
                 }
-                if (System.nanoTime() - singleAt > BETWEEN_SINGLES.toNanos()) {
+                if (System.nanoTime() - singleAt > SINGLE_REFUND_INTERVAL.toNanos()) {
                     singleAt = System.nanoTime();
-                    event.requestSingle(stack);
+                    event.requestSingleRefund(stack);
                 }
-                LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-                Batch next = read();
+                LockSupport.parkNanos(STATUS_INTERVAL.toNanos());
+                Batch next = readBatch();
                 movedAt = next.equals(batch) ? movedAt : System.nanoTime();
                 batch = next;
                 bar.reach(batch.paid());
@@ -242,23 +242,23 @@ final class MassDemo {
     private static void await(String what, BooleanSupplier condition) {
         long since = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - since > STUCK.toNanos()) {
+            if (System.nanoTime() - since > STALL_TIMEOUT.toNanos()) {
                 throw new IllegalStateException("timed out waiting for " + what);
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
-    private Batch read() {
+    private Batch readBatch() {
         return Objects.requireNonNull(
-                uploader.get().uri("/batches/{id}", id).retrieve().body(Batch.class));
+                uploader.get().uri("/batches/{id}", batchId).retrieve().body(Batch.class));
     }
 
     private void post(String path, Map<String, String> body) {
-        Reviewer.post(approver, path, body).toBodilessEntity();
+        DemoOperators.post(approver, path, body).toBodilessEntity();
     }
 
-    private static String counts(Map<String, Long> byName) {
+    private static String formatCounts(Map<String, Long> byName) {
         return byName.entrySet().stream()
                 .map(count -> count.getValue() + " " + count.getKey())
                 .collect(Collectors.joining(", "));

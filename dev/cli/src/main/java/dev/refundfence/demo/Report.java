@@ -11,27 +11,27 @@ import java.util.TreeSet;
  * application booked. Except for {@code states}, each map's key is the payment's id.
  *
  * @param payments each payment's currency
- * @param asked the accepted refund requests
- * @param moved the refunds that the provider paid, without returned ones
+ * @param requested the accepted refund requests
+ * @param paid the refunds that the provider paid, without returned ones
  * @param returned the refunds whose money came back to the provider
  * @param booked the refunds that the application booked, without returned ones
  * @param states how many refunds are in each state
  */
 record Report(
         Map<String, String> payments,
-        Map<String, Sum> asked,
-        Map<String, Sum> moved,
-        Map<String, Sum> returned,
-        Map<String, Sum> booked,
+        Map<String, RefundTotal> requested,
+        Map<String, RefundTotal> paid,
+        Map<String, RefundTotal> returned,
+        Map<String, RefundTotal> booked,
         Map<String, Long> states) {
 
     private static final String ROW = "  %-3s %20s %22s %16s %20s%n";
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_PRINTED_DIFFERENCES = 10;
     private static final String REVIEW = "manual_review";
 
     /** Counts the payments whose three records differ. */
     long differences() {
-        return payments.keySet().stream().filter(payment -> !agree(payment)).count();
+        return payments.keySet().stream().filter(payment -> !recordsAgree(payment)).count();
     }
 
     /** Counts the refunds at the provider beyond those that were requested. */
@@ -39,8 +39,8 @@ record Report(
         return payments.keySet().stream()
                 .mapToLong(payment -> Math.max(
                         0,
-                        of(moved, payment).plus(of(returned, payment)).count()
-                                - of(asked, payment).count()))
+                        totalFor(paid, payment).plus(totalFor(returned, payment)).count()
+                                - totalFor(requested, payment).count()))
                 .sum();
     }
 
@@ -68,8 +68,8 @@ record Report(
             out.printf(
                     ROW,
                     currency,
-                    total(asked, currency),
-                    total(moved, currency),
+                    total(requested, currency),
+                    total(paid, currency),
                     total(returned, currency),
                     total(booked, currency));
         }
@@ -81,9 +81,9 @@ record Report(
                 differences(),
                 duplicates());
         payments.keySet().stream()
-                .filter(payment -> !agree(payment))
+                .filter(payment -> !recordsAgree(payment))
                 .sorted()
-                .limit(MOST_NAMED)
+                .limit(MAX_PRINTED_DIFFERENCES)
                 .forEach(payment -> printDifference(out, payment, Objects.requireNonNull(payments.get(payment))));
     }
 
@@ -92,26 +92,26 @@ record Report(
                 "  %s, in %s: asked for %s, paid %s, came back %s, booked %s%n",
                 payment,
                 currency,
-                of(asked, payment).show(currency),
-                of(moved, payment).show(currency),
-                of(returned, payment).show(currency),
-                of(booked, payment).show(currency));
+                totalFor(requested, payment).format(currency),
+                totalFor(paid, payment).format(currency),
+                totalFor(returned, payment).format(currency),
+                totalFor(booked, payment).format(currency));
     }
 
-    private String total(Map<String, Sum> sums, String currency) {
+    private String total(Map<String, RefundTotal> sums, String currency) {
         return payments.keySet().stream()
                 .filter(payment -> currency.equals(payments.get(payment)))
-                .map(payment -> of(sums, payment))
-                .reduce(Sum.NOTHING, Sum::plus)
-                .show(currency);
+                .map(payment -> totalFor(sums, payment))
+                .reduce(RefundTotal.ZERO, RefundTotal::plus)
+                .format(currency);
     }
 
-    private boolean agree(String payment) {
-        return Objects.equals(of(asked, payment), of(moved, payment).plus(of(returned, payment)))
-                && Objects.equals(of(moved, payment), of(booked, payment));
+    private boolean recordsAgree(String payment) {
+        return Objects.equals(totalFor(requested, payment), totalFor(paid, payment).plus(totalFor(returned, payment)))
+                && Objects.equals(totalFor(paid, payment), totalFor(booked, payment));
     }
 
-    private static Sum of(Map<String, Sum> sums, String payment) {
-        return sums.getOrDefault(payment, Sum.NOTHING);
+    private static RefundTotal totalFor(Map<String, RefundTotal> sums, String payment) {
+        return sums.getOrDefault(payment, RefundTotal.ZERO);
     }
 }

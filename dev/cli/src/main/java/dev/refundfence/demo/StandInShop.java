@@ -4,7 +4,7 @@ import static dev.refundfence.standin.StandIn.Fault.BAD_GATEWAY;
 import static dev.refundfence.standin.StandIn.Fault.REPLY_IS_LOST;
 import static dev.refundfence.standin.StandIn.Fault.WRONG_AMOUNT;
 
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.standin.StandIn;
@@ -35,10 +35,10 @@ import java.util.stream.IntStream;
  */
 final class StandInShop implements FaultyProvider, AutoCloseable {
 
-    private record Fault(Map<String, Object> spec, AtomicLong struck) {
+    private record Fault(Map<String, Object> spec, AtomicLong injected) {
 
-        boolean strikes(String payment, long request) {
-            if (struck.get() >= number("times", Long.MAX_VALUE)) {
+        boolean applies(String payment, long request) {
+            if (injected.get() >= number("times", Long.MAX_VALUE)) {
                 return false;
             }
             return spec.containsKey("every") ? request % number("every", 1) == 0 : isFor(payment);
@@ -64,14 +64,14 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
     StandInShop(String name) throws IOException {
         this.name = name;
         standIn = StandIn.start(name);
-        standIn.beforeRefunding(this::strike);
+        standIn.beforeRefunding(this::injectInto);
     }
 
     /** Adds this provider to the plan. The contract's waits are cut from minutes and hours to what a stand-in needs. */
     StackPlan addTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
         // The demo's shop never refunds in the provider's dashboard, so any rise of a refunded total is our refund.
-        return (takesKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
+        return (hasIdempotencyKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
                 .with(standIn.environment(name))
                 // The fault "hide" hides a refund from one look-up. A second look-up must find it, or it would be sent
                 // again.
@@ -87,28 +87,28 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
     }
 
     /** The example's payments as if this provider had taken them, all in euros, or in whole dollars of TWD at a provider without keys. */
-    List<PaidOrder> payments(List<PaidOrder> atTheLedger) {
+    List<ShopPayment> payments(List<ShopPayment> atTheLedger) {
         return IntStream.range(0, atTheLedger.size())
-                .mapToObj(number -> new PaidOrder(
+                .mapToObj(number -> new ShopPayment(
                         atTheLedger.get(number).paymentId(),
                         name,
                         standIn.paymentId(number),
-                        takesKeys()
+                        hasIdempotencyKeys()
                                 ? atTheLedger.get(number).capturedMinor()
-                                : inDollars(
+                                : inTaiwanDollars(
                                         atTheLedger.get(number).capturedMinor(),
                                         atTheLedger.get(number).currency()),
-                        takesKeys() ? "EUR" : "TWD"))
+                        hasIdempotencyKeys() ? "EUR" : "TWD"))
                 .toList();
     }
 
     /** The example's refunds for these payments. NewebPay refunds only whole payments, so there each has one. */
-    List<RefundOrder> orders(List<RefundOrder> atTheLedger, List<PaidOrder> payments) {
-        if (takesKeys()) {
+    List<RefundOrder> orders(List<RefundOrder> atTheLedger, List<ShopPayment> payments) {
+        if (hasIdempotencyKeys()) {
             return orders(atTheLedger);
         }
         Map<String, Long> captured =
-                payments.stream().collect(Collectors.toMap(PaidOrder::paymentId, PaidOrder::capturedMinor));
+                payments.stream().collect(Collectors.toMap(ShopPayment::paymentId, ShopPayment::capturedMinor));
         boolean whole = name.equals("newebpay");
         Set<String> refunded = new HashSet<>();
         return atTheLedger.stream()
@@ -119,18 +119,18 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
                         order.paymentId(),
                         whole
                                 ? Objects.requireNonNull(captured.get(order.paymentId()))
-                                : inDollars(order.amountMinor(), order.currency()),
+                                : inTaiwanDollars(order.amountMinor(), order.currency()),
                         "TWD"))
                 .toList();
     }
 
     /** Converts an amount into whole Taiwan dollars, in minor units. Example: 42.37 EUR becomes 4,237.00 TWD. */
-    private static long inDollars(long minor, String currency) {
+    private static long inTaiwanDollars(long minor, String currency) {
         return currency.equals("TWD") ? minor : minor * CENTS;
     }
 
     @Override
-    public boolean takesKeys() {
+    public boolean hasIdempotencyKeys() {
         return !(standIn instanceof StandInWithoutKeys);
     }
 
@@ -155,12 +155,12 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
     }
 
     @Override
-    public void take(PaidOrder order) {
+    public void capture(ShopPayment order) {
         standIn.capture(order.debit(), order.capturedMinor(), order.currency());
     }
 
     @Override
-    public synchronized void inject(List<Scenario> scenarios) {
+    public synchronized void inject(List<FaultScenario> scenarios) {
         faults = scenarios.stream()
                 .flatMap(scenario -> scenario.faults().stream())
                 .map(spec -> new Fault(spec, new AtomicLong()))
@@ -170,24 +170,24 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
 
     @Override
     public synchronized List<Long> injectionCounts() {
-        return faults.stream().map(fault -> fault.struck().get()).toList();
+        return faults.stream().map(fault -> fault.injected().get()).toList();
     }
 
-    private synchronized void strike(String payment) {
+    private synchronized void injectInto(String payment) {
         // A payment with faults of its own gets no others, because a cut reply could hide their effect.
         List<Fault> own = faults.stream().filter(fault -> fault.isFor(payment)).toList();
         if (own.isEmpty()) {
             requests++;
         }
         for (Fault fault : own.isEmpty() ? faults : own) {
-            if (fault.strikes(payment, requests)) {
-                fault.struck().incrementAndGet();
-                act(payment, fault);
+            if (fault.applies(payment, requests)) {
+                fault.injected().incrementAndGet();
+                apply(payment, fault);
             }
         }
     }
 
-    private void act(String payment, Fault fault) {
+    private void apply(String payment, Fault fault) {
         Duration time = Duration.ofMillis(fault.number("ms", 0));
         switch (String.valueOf(fault.spec().get("do"))) {
             case "cut_reply" -> standIn.injectFaults(payment, REPLY_IS_LOST);
@@ -195,31 +195,31 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
             case "wrong_amount" -> standIn.injectFaults(payment, WRONG_AMOUNT);
             case "delay_after" -> standIn.beforeAnswering(payment, () -> LockSupport.parkNanos(time.toNanos()));
             case "hide" -> standIn.hideRefunds(payment, 1);
-            case "return" -> standIn.beforeAnswering(payment, () -> in(time, () -> standIn.giveBack(payment)));
-            default -> throw new IllegalArgumentException("the stand-in does no " + fault.spec());
+            case "return" -> standIn.beforeAnswering(payment, () -> runAfter(time, () -> standIn.giveBack(payment)));
+            default -> throw new IllegalArgumentException("the fake cannot inject the fault " + fault.spec());
         }
     }
 
-    private static void in(Duration time, Runnable action) {
+    private static void runAfter(Duration time, Runnable action) {
         CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(action);
     }
 
     @Override
-    public Map<String, Sum> movedByPayment(List<PaidOrder> orders) {
+    public Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders) {
         return sums(orders, standIn::moved);
     }
 
     @Override
-    public Map<String, Sum> returnedByPayment(List<PaidOrder> orders) {
+    public Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders) {
         return sums(orders, standIn::returned);
     }
 
-    private static Map<String, Sum> sums(List<PaidOrder> orders, Function<String, List<Long>> amounts) {
+    private static Map<String, RefundTotal> sums(List<ShopPayment> orders, Function<String, List<Long>> amounts) {
         return orders.stream()
                 .collect(Collectors.toMap(
-                        PaidOrder::paymentId,
-                        order -> amounts.apply(order.debit()).stream().reduce(Sum.NOTHING, Sum::and, Sum::plus)));
+                        ShopPayment::paymentId,
+                        order -> amounts.apply(order.debit()).stream().reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus)));
     }
 
     @Override

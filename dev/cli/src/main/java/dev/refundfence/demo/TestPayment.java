@@ -6,7 +6,7 @@ import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.ServiceMissingException;
 import dev.refundfence.services.StackClient;
@@ -66,16 +66,16 @@ final class TestPayment implements Callable<Integer> {
         }
         Money captured = Money.typed(amount, currency);
         var payment = new NewPayment(id, "ledger", "wallet-" + id + "/" + id, captured);
-        Map<String, String> addresses = StackState.running(LocalStack.folder())
+        Map<String, String> addresses = StackState.findRunning(LocalStack.folder())
                 .orElseThrow(() -> new ServiceMissingException("no stack is running; start it with ./refunds up"))
                 .addresses();
         URI application = URI.create(Objects.requireNonNull(addresses.get("application")));
-        var ledger = new LedgerShop(
+        var ledger = new DemoLedger(
                 Objects.requireNonNull(addresses.get("ledger")),
                 new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(LocalStack.folder()))));
         // The debit comes before the registration, because the ledger refuses a known id with another amount. The
         // application would accept a higher amount as a further capture.
-        ledger.take(new PaidOrder(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
+        ledger.capture(new ShopPayment(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
         if (new HttpRefundClient(application, StackClient.SCOPE, LoginFile.clientSecret(LocalStack.folder()))
                         .register(payment)
                 instanceof Registration.Refused refused) {
@@ -83,7 +83,7 @@ final class TestPayment implements Callable<Integer> {
         }
         ledger.setFaults(id, faults());
         if (fate == Fate.DECLINED) {
-            ledger.settle(id);
+            ledger.settleDebit(id);
         }
         System.out.printf(
                 "payment %s of %s is registered for caller %s, with provider ledger as %s%n",

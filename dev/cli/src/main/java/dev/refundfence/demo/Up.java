@@ -45,7 +45,7 @@ final class Up implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Progress progress = Progress.to(System.out);
-        Optional<StackState> running = StackState.running(LocalStack.folder());
+        Optional<StackState> running = StackState.findRunning(LocalStack.folder());
         if (running.isPresent()) {
             URI application = URI.create(running.get().addresses().getOrDefault("application", ""));
             if (application.getPort() > 0 && !Ports.isBusy(application.getPort())) {
@@ -54,16 +54,16 @@ final class Up implements Callable<Integer> {
             }
             progress.say("the stack is up already (process " + running.get().pid() + "); ./refunds down stops it");
             print(running.get().addresses(), System.out);
-            sayLogins(progress);
+            printLoginHints(progress);
             if (allInterfaces) {
                 throw new IllegalArgumentException("--all-interfaces changes no running stack: ./refunds down first");
             }
             return ExitStatus.DONE;
         }
-        return foreground ? own(progress) : detach(progress);
+        return foreground ? runInForeground(progress) : runInBackground(progress);
     }
 
-    private int detach(Progress progress) throws InterruptedException {
+    private int runInBackground(Progress progress) throws InterruptedException {
         StackState state = DetachedStack.start(
                 progress,
                 LocalStack.folder(),
@@ -72,17 +72,17 @@ final class Up implements Callable<Integer> {
                 "--foreground",
                 "--all-interfaces=" + allInterfaces);
         print(state.addresses(), System.out);
-        sayLogins(progress);
+        printLoginHints(progress);
         progress.say("./refunds down stops it");
         return ExitStatus.DONE;
     }
 
     /** Runs until this process is terminated. The stack's shutdown hook then stops the services in order. */
-    private int own(Progress progress) throws InterruptedException {
-        StackPlan plan = StackPlan.kept(LocalStack.folder());
+    private int runInForeground(Progress progress) throws InterruptedException {
+        StackPlan plan = StackPlan.persistent(LocalStack.folder());
         try (Stack stack = Stack.start(
                 progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStart::migrate)) {
-            LoginFile.saveForCaller(LocalStack.folder(), stack);
+            LoginFile.saveCallerScript(LocalStack.folder(), stack);
             print(stack.addresses(), System.out);
             StackState.ofThisProcess(stack.addresses()).save(LocalStack.folder());
             new CountDownLatch(1).await();
@@ -90,9 +90,9 @@ final class Up implements Callable<Integer> {
         }
     }
 
-    private static void sayLogins(Progress progress) {
+    private static void printLoginHints(Progress progress) {
         progress.say("a caller needs REFUND_FENCE_URL, _SCOPE, and _SECRET or _BEARER_KEY. This loads them, and the"
-                + " operator's DESK_PASSWORD: . " + LoginFile.ofCaller(LocalStack.folder()));
+                + " operator's DESK_PASSWORD: . " + LoginFile.callerScript(LocalStack.folder()));
         progress.say(
                 "all logins are in " + LoginFile.of(LocalStack.folder()) + "; each start of the stack makes new ones");
         progress.say(

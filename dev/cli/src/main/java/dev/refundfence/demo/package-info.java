@@ -1,4 +1,7 @@
-/** The commands that start services on a developer's machine: {@code demo}, {@code up}, {@code down} and {@code ledger}. */
+/**
+ * The commands that start services on a developer's machine: {@code demo}, {@code up}, {@code down},
+ * {@code test-payment} and {@code ledger}.
+ */
 @NullMarked
 package dev.refundfence.demo;
 

@@ -33,22 +33,22 @@ class ArithmeticTest {
 
     @Test
     void cell_shows_its_range_and_never_a_zero_for_what_was_not_measured() {
-        assertThat(samples(21, 19.04, 20).format(Figure.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
-        assertThat(samples(1000).format(Figure.DUPLICATES)).isEqualTo("1,000");
-        assertThat(samples(Double.NaN).format(Figure.DUPLICATES)).isEqualTo("-");
+        assertThat(samples(21, 19.04, 20).format(Metric.THROUGHPUT)).isEqualTo("20.0 (19.0-21.0)");
+        assertThat(samples(1000).format(Metric.DUPLICATES)).isEqualTo("1,000");
+        assertThat(samples(Double.NaN).format(Metric.DUPLICATES)).isEqualTo("-");
     }
 
     @Test
     void compiler_time_is_user_and_system_time_of_compiler_threads_only() {
         String rest = " S 1 7 7 0 -1 4194368 900 0 0 0 120 3 50 60 20 0";
 
-        assertThat(Cpu.ofCompilerThread("8 (C2 CompilerThre)" + rest)).isEqualTo(1230);
-        assertThat(Cpu.ofCompilerThread("9 (GC Thread#0)" + rest)).isZero();
+        assertThat(Cpu.compilerThreadMillis("8 (C2 CompilerThre)" + rest)).isEqualTo(1230);
+        assertThat(Cpu.compilerThreadMillis("9 (GC Thread#0)" + rest)).isZero();
     }
 
     @Test
     void local_activities_are_one_action_for_each_workflow_task() {
-        assertThat(Temporal.billableActions(List.of(localActivity(4), localActivity(4), localActivity(9))))
+        assertThat(ContenderTemporal.billableActions(List.of(localActivity(4), localActivity(4), localActivity(9))))
                 .isEqualTo(2);
     }
 
@@ -58,9 +58,9 @@ class ArithmeticTest {
                 event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED).build();
         HistoryEvent.Builder signal = event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED);
 
-        assertThat(Temporal.billableActions(List.of(start, signal.setEventId(2).build())))
+        assertThat(ContenderTemporal.billableActions(List.of(start, signal.setEventId(2).build())))
                 .isEqualTo(1);
-        assertThat(Temporal.billableActions(List.of(start, signal.setEventId(5).build())))
+        assertThat(ContenderTemporal.billableActions(List.of(start, signal.setEventId(5).build())))
                 .isEqualTo(2);
     }
 
@@ -71,8 +71,8 @@ class ArithmeticTest {
                 Files.createDirectory(docs.resolve("explanation")).resolve("benchmark.md"),
                 "above\n<!-- results -->\nstale\n<!-- end of results -->\nbelow");
         Report report = new Report(List.of(Design.PRODUCT, Design.NAIVE), "");
-        report.add(Design.PRODUCT, Map.of(Figure.THROUGHPUT, 40.0));
-        report.add(Design.NAIVE, Map.of(Figure.THROUGHPUT, 25.0));
+        report.add(Design.PRODUCT, Map.of(Metric.THROUGHPUT, 40.0));
+        report.add(Design.NAIVE, Map.of(Metric.THROUGHPUT, 25.0));
 
         report.write(docs);
         report.write(docs);

@@ -3,7 +3,7 @@ package dev.refundfence.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.Processes;
@@ -61,7 +61,7 @@ class FirstRefundIT {
     @Test
     void the_lost_reply_is_looked_up_and_the_money_moves_once() {
         assertThat(printed).contains("[\"SUCCEEDED\"]", "unknown", "reconcile", "\"refunded_minor\":3000");
-        assertThat(moved(List.of("order-1001"))).containsExactly(new Sum(1, 3_000));
+        assertThat(moved(List.of("order-1001"))).containsExactly(new RefundTotal(1, 3_000));
     }
 
     @Test
@@ -102,7 +102,7 @@ class FirstRefundIT {
         assertThat(project.runAsCaller("./refunds test-payment " + name + "\n" + ask + ask)
                         .lines())
                 .endsWith("by-" + name + " succeeded 700", "by-" + name + " succeeded 700");
-        assertThat(moved(List.of(name))).containsExactly(new Sum(1, 700));
+        assertThat(moved(List.of(name))).containsExactly(new RefundTotal(1, 700));
     }
 
     /** The tenth refund of each payment is rolled back. Each has its own amount, a power of two, so the sum shows which were paid. */
@@ -115,7 +115,7 @@ class FirstRefundIT {
                 .toList();
         List<ExampleShop.Return> returns = new ArrayList<>();
         for (String payment : payments) {
-            ledger().take(order(payment));
+            ledger().capture(order(payment));
             for (int i = 0; i < REFUNDS_OF_A_PAYMENT; i++) {
                 returns.add(new ExampleShop.Return(
                         payment + "-" + i, payment, 1L << i, i == REFUNDS_OF_A_PAYMENT - 1 ? 0 : 1));
@@ -139,34 +139,34 @@ class FirstRefundIT {
             assertThat(returns)
                     .allSatisfy(each ->
                             assertThat(shop.outcomes(each)).isEqualTo(each.items() > 0 ? "[\"SUCCEEDED\"]" : "[]"));
-            assertThat(moved(payments)).containsOnly(new Sum(REFUNDS_OF_A_PAYMENT - 1, 511));
+            assertThat(moved(payments)).containsOnly(new RefundTotal(REFUNDS_OF_A_PAYMENT - 1, 511));
             System.out.printf(
                     "%s: %d kills, %d decided, %d committed and heard once, %d paid by the provider%n",
                     transport,
                     KILLS,
                     returns.size(),
                     committed.size(),
-                    moved(payments).stream().mapToLong(Sum::count).sum());
+                    moved(payments).stream().mapToLong(RefundTotal::count).sum());
         }
     }
 
-    private static List<Sum> moved(List<String> payments) {
-        return List.copyOf(ledger().movedByPayment(
+    private static List<RefundTotal> moved(List<String> payments) {
+        return List.copyOf(ledger().paidByPayment(
                         payments.stream().map(FirstRefundIT::order).toList())
                 .values());
     }
 
-    private static PaidOrder order(String id) {
-        return new PaidOrder(id, "ledger", "wallet-" + id + "/" + id, 10_000, "EUR");
+    private static ShopPayment order(String id) {
+        return new ShopPayment(id, "ledger", "wallet-" + id + "/" + id, 10_000, "EUR");
     }
 
-    private static LedgerShop ledger() {
-        return new LedgerShop(
+    private static DemoLedger ledger() {
+        return new DemoLedger(
                 addresses().get("ledger"),
                 new Signer("refunds", SigningSecret.of(LoginFile.ledgerSecret(project.stack()))));
     }
 
     private static Map<String, String> addresses() {
-        return StackState.running(project.stack()).orElseThrow().addresses();
+        return StackState.findRunning(project.stack()).orElseThrow().addresses();
     }
 }

@@ -36,7 +36,7 @@ class MassDemoIT {
     void three_kills_a_pause_and_an_empty_balance_cost_one_approval_and_one_top_up() throws Exception {
         try (var event = new CancelledEvent(LINES);
                 Stack stack = start(event);
-                var records = new OurRecords(stack.applicationSchema())) {
+                var records = new ApplicationTables(stack.applicationSchema())) {
             Path result = folder.resolve("result.csv");
 
             boolean clean =
@@ -62,11 +62,11 @@ class MassDemoIT {
     void after_a_cancel_half_way_every_line_is_paid_or_cancelled_and_never_both() throws Exception {
         try (var event = new CancelledEvent(LINES_TO_CANCEL);
                 Stack stack = start(event);
-                var records = new OurRecords(stack.applicationSchema())) {
+                var records = new ApplicationTables(stack.applicationSchema())) {
             var demo = new MassDemo(stack, event, records, System.out);
             demo.upload();
             demo.approve();
-            demo.awaitPaid(50);
+            demo.awaitPercentPaid(50);
 
             demo.cancel();
             Path result = folder.resolve("result.csv");

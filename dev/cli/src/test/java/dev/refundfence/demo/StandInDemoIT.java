@@ -3,7 +3,7 @@ package dev.refundfence.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStart;
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.standin.StandIn;
@@ -38,11 +38,11 @@ class StandInDemoIT {
     static Stream<String> providers() {
         String from = System.getProperty("providers.from");
         if (from != null) {
-            assertThat(StandIn.NAMES).as("providers.from").contains(from);
+            assertThat(StandIn.PROVIDERS_WITH_KEYS).as("providers.from").contains(from);
         }
-        long first = from == null ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7 : StandIn.NAMES.indexOf(from);
-        return IntStream.range(0, Integer.getInteger("providers.count", StandIn.NAMES.size()))
-                .mapToObj(index -> StandIn.NAMES.get(Math.floorMod(first + index, StandIn.NAMES.size())));
+        long first = from == null ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7 : StandIn.PROVIDERS_WITH_KEYS.indexOf(from);
+        return IntStream.range(0, Integer.getInteger("providers.count", StandIn.PROVIDERS_WITH_KEYS.size()))
+                .mapToObj(index -> StandIn.PROVIDERS_WITH_KEYS.get(Math.floorMod(first + index, StandIn.PROVIDERS_WITH_KEYS.size())));
     }
 
     @ParameterizedTest
@@ -69,7 +69,7 @@ class StandInDemoIT {
     }
 
     static Stream<String> providersWithoutKeys() {
-        return providers().map(name -> StandInWithoutKeys.PROVIDERS.get(StandIn.NAMES.indexOf(name)));
+        return providers().map(name -> StandInWithoutKeys.PROVIDERS.get(StandIn.PROVIDERS_WITH_KEYS.indexOf(name)));
     }
 
     @ParameterizedTest
@@ -98,18 +98,18 @@ class StandInDemoIT {
         try (var shop = new StandInShop(provider);
                 Stack stack =
                         Stack.start(Progress.to(System.out), shop.addTo(Demo.plan(folder)), DatabaseStart::migrate);
-                var records = new OurRecords(stack.applicationSchema())) {
+                var records = new ApplicationTables(stack.applicationSchema())) {
             if (!shop.hasLookUp()) {
                 shop.sendWebhooksTo(stack);
             }
-            List<PaidOrder> payments = shop.payments(IntStream.range(0, REFUNDS)
-                    .mapToObj(number -> new PaidOrder("pay-" + number, "", "", 10_000, "EUR"))
+            List<ShopPayment> payments = shop.payments(IntStream.range(0, REFUNDS)
+                    .mapToObj(number -> new ShopPayment("pay-" + number, "", "", 10_000, "EUR"))
                     .toList());
             List<RefundOrder> orders = payments.stream()
                     .map(paid -> RefundOrder.of(
                             stack.client().scope(), "re-" + paid.paymentId(), paid.paymentId(), 3_000, "EUR"))
                     .toList();
-            var lost = new Scenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
+            var lost = new FaultScenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
 
             var said = new ByteArrayOutputStream();
             boolean clean = new Demonstration(stack, shop, false, new PrintStream(said, true, StandardCharsets.UTF_8))
@@ -119,7 +119,7 @@ class StandInDemoIT {
             System.out.println(text + "needed a person: " + records.everInReview());
             assertThat(clean).as(text).isTrue();
             assertThat(text).containsPattern("[1-9]\\d* +replies lost at");
-            assertThat(shop.movedByPayment(payments).values()).containsOnly(new Sum(1, 3_000));
+            assertThat(shop.paidByPayment(payments).values()).containsOnly(new RefundTotal(1, 3_000));
             assertThat(records.everInReview()).isZero();
         }
     }

@@ -12,10 +12,10 @@ import java.util.Optional;
 /** Runs the database and Temporal of docker-compose.yml for {@code ./refunds up}, if Docker is available. */
 final class Compose {
     /** The time limit for {@code docker compose up}, which downloads both images the first time. */
-    private static final Duration UP = Duration.ofMinutes(10);
+    private static final Duration UP_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration DOWN = Duration.ofMinutes(2);
-    private static final String STARTED = "compose-has-data";
+    private static final Duration DOWN_TIMEOUT = Duration.ofMinutes(2);
+    private static final String HAS_DATA_MARKER = "compose-has-data";
 
     /** The two servers. Closing either removes its container; its volume stays. */
     record Servers(DatabaseServer database, TemporalServer temporal) {}
@@ -31,7 +31,7 @@ final class Compose {
         // Each folder has its own passwords, so it needs its own containers and volumes.
         Path name = plan.folder().resolve("compose-project");
         if (!Files.exists(name)) {
-            Folders.write(name, "refund-fence-up-" + Randoms.letters(8));
+            Folders.write(name, "refund-fence-up-" + Randoms.alphanumeric(8));
         }
         project = Folders.lines(name).getFirst();
         // The secrets go into a file of this stack. The project's .env belongs to a plain "docker compose up".
@@ -41,13 +41,13 @@ final class Compose {
 
     /** Removes the containers that a killed stack has left, so that they hold no port. Empty without Docker or Compose. */
     static Optional<Compose> prepare(Progress progress, StackPlan plan) {
-        if (!ServerSource.allowed().contains(ServerSource.DOCKER) || !Containers.dockerRuns(progress)) {
+        if (!ServerSource.allowed().contains(ServerSource.DOCKER) || !Containers.isDockerUsable(progress)) {
             return Optional.empty();
         }
         Compose compose = new Compose(plan);
-        Child down = compose.start("down");
-        if (down.await(DOWN) != 0) {
-            progress.say("docker: skipped, compose says: " + down.errors());
+        ChildProcess down = compose.start("down");
+        if (down.await(DOWN_TIMEOUT) != 0) {
+            progress.say("docker: skipped, compose says: " + down.errorSummary());
             return Optional.empty();
         }
         return Optional.of(compose);
@@ -55,7 +55,7 @@ final class Compose {
 
     /** Whether the stack in this folder has kept its data in Docker's volumes. */
     static boolean hasData(Path folder) {
-        return Files.exists(folder.resolve(STARTED));
+        return Files.exists(folder.resolve(HAS_DATA_MARKER));
     }
 
     /** Starts the database and Temporal; empty if that fails. */
@@ -63,14 +63,14 @@ final class Compose {
         progress.say("docker: compose brings up database and temporal (log " + log + ")");
         // Removes the containers even if this start fails or is interrupted, when no server exists that could be
         // closed.
-        AtExit.add(() -> start("down").await(DOWN));
-        Child up = start("up", "--detach", "--wait", "database", "temporal");
-        if (up.await(UP) != 0) {
-            progress.say("docker: skipped, compose says: " + up.errors());
-            start("down").await(DOWN);
+        AtExit.add(() -> start("down").await(DOWN_TIMEOUT));
+        ChildProcess up = start("up", "--detach", "--wait", "database", "temporal");
+        if (up.await(UP_TIMEOUT) != 0) {
+            progress.say("docker: skipped, compose says: " + up.errorSummary());
+            start("down").await(DOWN_TIMEOUT);
             return Optional.empty();
         }
-        Folders.write(plan.folder().resolve(STARTED), "");
+        Folders.write(plan.folder().resolve(HAS_DATA_MARKER), "");
         DatabaseAddress address = new DatabaseAddress(
                 plan.port(StackPort.DATABASE), "root", variables.getOrDefault("STACK_DATABASE_PASSWORD", ""));
         return Optional.of(new Servers(
@@ -83,12 +83,12 @@ final class Compose {
     }
 
     private ServerControl control(String service) {
-        return () -> start("down", service).await(DOWN);
+        return () -> start("down", service).await(DOWN_TIMEOUT);
     }
 
     /** Reads the secrets in the file, after generating the missing ones. */
     static Map<String, String> secrets(Path file, Path log) {
-        Child.run(List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN);
+        ChildProcess.run(List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN_TIMEOUT);
         Map<String, String> secrets = new HashMap<>();
         Folders.lines(file).stream()
                 .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET)=.+"))
@@ -97,10 +97,10 @@ final class Compose {
         return secrets;
     }
 
-    private Child start(String... arguments) {
+    private ChildProcess start(String... arguments) {
         List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", project, "--file"));
         command.add(Folders.home().resolve("docker-compose.yml").toString());
         command.addAll(List.of(arguments));
-        return Child.start(new Child.Command("docker compose", command, variables, log), Duration.ofSeconds(20));
+        return ChildProcess.start(new ChildProcess.Command("docker compose", command, variables, log), Duration.ofSeconds(20));
     }
 }

@@ -65,7 +65,7 @@ public enum CondaForge {
         // Each set of pinned versions gets its own folder, because a server may still be running from an older set.
         Path folder = root.resolve(packageName + "-" + Integer.toHexString(pins.hashCode()));
         // Test JVMs start side by side: one installs, the others wait for it.
-        try (FolderLock lock = FolderLock.await(folder)) {
+        try (FolderLock lock = FolderLock.acquireWhenFree(folder)) {
             Path prefix = lock.folder().resolve("env");
             Path done = prefix.resolveSibling("installed");
             if (!Files.exists(done)) {
@@ -109,7 +109,7 @@ public enum CondaForge {
         Folders.delete(prefix);
         Path file = prefix.resolveSibling("pins.txt");
         Folders.write(file, String.join("\n", pins));
-        Child.run(
+        ChildProcess.run(
                 List.of(
                         "" + installer,
                         "create",

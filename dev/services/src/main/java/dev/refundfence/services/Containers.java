@@ -16,11 +16,11 @@ import org.testcontainers.utility.DockerImageName;
  */
 final class Containers {
     // docker-compose.yml names the same images; ComposeTest checks that.
-    static final String MYSQL = "mysql:8.4.13@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
-    static final String TEMPORAL =
+    static final String MYSQL_IMAGE = "mysql:8.4.13@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
+    static final String TEMPORAL_IMAGE =
             "temporalio/temporal:1.7.0@sha256:9c5b386d86bca59ba08f32ddc4c51287351c8c616b6a8359f03e96a585e137f4";
 
-    private static final Duration START = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private Containers() {}
 
@@ -28,7 +28,7 @@ final class Containers {
      * Whether Testcontainers can use Docker. That can be false although Docker runs, as when it may not download
      * images.
      */
-    static boolean dockerRuns(Progress progress) {
+    static boolean isDockerUsable(Progress progress) {
         try {
             return DockerClientFactory.instance().isDockerAvailable();
         } catch (RuntimeException unusable) {
@@ -38,44 +38,44 @@ final class Containers {
     }
 
     /** Starts MySQL in a container. Empty without Docker, or if the data must outlive this JVM. */
-    static Optional<DatabaseServer> mysql(Progress progress, DatabasePlace place) {
-        if (place.kept() || !dockerRuns(progress)) {
+    static Optional<DatabaseServer> mysql(Progress progress, DatabaseOptions options) {
+        if (options.persistent() || !isDockerUsable(progress)) {
             return Optional.empty();
         }
         progress.say("database: starting a container; the first time, Docker downloads its image");
-        int port = Ports.orFree(place.port());
-        String password = Randoms.letters(24);
+        int port = Ports.orFree(options.port());
+        String password = Randoms.alphanumeric(24);
         // The container's root gets the same password as its first user.
-        MySQLContainer container = new MySQLContainer(byDigest(MYSQL)).withPassword(password);
-        container.setCommand(place.serverOptions().toArray(String[]::new));
+        MySQLContainer container = new MySQLContainer(byDigest(MYSQL_IMAGE)).withPassword(password);
+        container.setCommand(options.serverOptions().toArray(String[]::new));
         container.setPortBindings(List.of(onLoopback(port, MySQLContainer.MYSQL_PORT)));
         DatabaseAddress address = new DatabaseAddress(port, "root", password);
-        return Optional.of(new DatabaseServer(address, ServerSource.DOCKER, run(container, address::answers)));
+        return Optional.of(new DatabaseServer(address, ServerSource.DOCKER, run(container, address::acceptsConnections)));
     }
 
     /**
      * Starts Temporal's development server in a container. Empty without Docker, or if the data must outlive this JVM.
      */
-    static Optional<TemporalServer> temporal(Progress progress, TemporalPlace place) {
-        if (place.keeping() == TemporalPlace.Keeping.FILE_WITH_UI || !dockerRuns(progress)) {
+    static Optional<TemporalServer> temporal(Progress progress, TemporalOptions options) {
+        if (options.storage() == TemporalOptions.Storage.FILE_WITH_UI || !isDockerUsable(progress)) {
             return Optional.empty();
         }
         progress.say("temporal: starting a container; the first time, Docker downloads its image");
-        int port = Ports.orFree(place.port());
-        int uiPort = Ports.orFree(place.uiPort());
-        GenericContainer<?> container = new GenericContainer<>(byDigest(TEMPORAL));
-        container.setCommand(TemporalProcess.arguments("0.0.0.0", port, place.withUi() ? uiPort : 0)
+        int port = Ports.orFree(options.port());
+        int uiPort = Ports.orFree(options.uiPort());
+        GenericContainer<?> container = new GenericContainer<>(byDigest(TEMPORAL_IMAGE));
+        container.setCommand(TemporalProcess.arguments("0.0.0.0", port, options.withUi() ? uiPort : 0)
                 .toArray(String[]::new));
         TemporalProcess.ENVIRONMENT.forEach(container::addEnv);
         List<String> bindings = new ArrayList<>(List.of(onLoopback(port, port)));
-        if (place.withUi()) {
+        if (options.withUi()) {
             bindings.add(onLoopback(uiPort, uiPort));
         }
         container.setPortBindings(bindings);
         String address = "127.0.0.1:" + port;
         ServerControl control = run(container, new TemporalProbe(address)::hasNamespace);
         return Optional.of(new TemporalServer(
-                address, place.withUi() ? "http://127.0.0.1:" + uiPort : null, ServerSource.DOCKER, control));
+                address, options.withUi() ? "http://127.0.0.1:" + uiPort : null, ServerSource.DOCKER, control));
     }
 
     /** Testcontainers takes a tag or a digest, but not both. */
@@ -119,7 +119,7 @@ final class Containers {
     }
 
     private static void await(GenericContainer<?> container, BooleanSupplier answers) {
-        long deadline = System.nanoTime() + START.toNanos();
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (!answers.getAsBoolean()) {
             if (!container.isRunning() || System.nanoTime() - deadline > 0) {
                 throw new ServiceMissingException("the container does not answer; it says: " + container.getLogs());

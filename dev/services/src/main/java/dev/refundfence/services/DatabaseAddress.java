@@ -29,7 +29,7 @@ record DatabaseAddress(int port, String user, String password) {
         return DriverManager.getConnection(url(""), user, password);
     }
 
-    boolean answers() {
+    boolean acceptsConnections() {
         try (Connection connection = connect()) {
             return connection.isValid(1);
         } catch (SQLException notYet) {

@@ -19,7 +19,7 @@ public final class DatabaseServer implements AutoCloseable {
      * A schema's name needs no quoting. It has at most 24 characters, because its user's name adds {@code _migrate},
      * and MySQL allows 32.
      */
-    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,23}");
+    private static final Pattern SCHEMA_NAME = Pattern.compile("[a-z][a-z0-9_]{0,23}");
 
     private final DatabaseAddress address;
     private final ServerSource source;
@@ -32,7 +32,7 @@ public final class DatabaseServer implements AutoCloseable {
         this.address = address;
         this.source = source;
         this.control = control;
-        this.product = askProduct();
+        this.product = queryProduct();
         AtExit.add(close);
     }
 
@@ -49,25 +49,25 @@ public final class DatabaseServer implements AutoCloseable {
      *
      * @throws ServiceMissingException if none works, with every source that was tried
      */
-    public static DatabaseServer start(Progress progress, DatabasePlace place) {
+    public static DatabaseServer start(Progress progress, DatabaseOptions options) {
         // A stack that has data in MariaDB must not switch to an empty MySQL.
-        if (EmbeddedDatabase.hasDataIn(place)) {
-            return EmbeddedDatabase.start(progress, place);
+        if (EmbeddedDatabase.hasDataIn(options)) {
+            return EmbeddedDatabase.start(progress, options);
         }
-        return ServerSource.first(
+        return ServerSource.startFirstAvailable(
                 "database",
                 "Start Docker, or install MySQL 8.4 or newer so that mysqld is on the PATH.",
                 progress,
                 source -> switch (source) {
-                    case DOCKER -> Containers.mysql(progress, place);
+                    case DOCKER -> Containers.mysql(progress, options);
                     case PATH ->
                         Processes.onPath("mysqld")
-                                .map(mysqld -> InstalledDatabase.start(progress, place, mysqld, source));
+                                .map(mysqld -> InstalledDatabase.start(progress, options, mysqld, source));
                     case CONDA_FORGE ->
                         CondaForge.MYSQL
                                 .program(progress)
-                                .map(mysqld -> InstalledDatabase.start(progress, place, mysqld, source));
-                    case EMBEDDED -> Optional.of(EmbeddedDatabase.start(progress, place));
+                                .map(mysqld -> InstalledDatabase.start(progress, options, mysqld, source));
+                    case EMBEDDED -> Optional.of(EmbeddedDatabase.start(progress, options));
                 });
     }
 
@@ -83,7 +83,7 @@ public final class DatabaseServer implements AutoCloseable {
 
     /** Creates a schema with a unique name. */
     public SchemaAccess freshSchema() {
-        return createSchema("fresh_" + Randoms.letters(12));
+        return createSchema("fresh_" + Randoms.alphanumeric(12));
     }
 
     /** Name and version, e.g. {@code MySQL 9.7.4} or {@code MariaDB 11.4.5}. */
@@ -124,7 +124,7 @@ public final class DatabaseServer implements AutoCloseable {
     /** A lazy holder, so that the shared server starts only when a test asks for it. */
     private static final class Shared {
         static final DatabaseServer STARTED =
-                start(Progress.to(System.out), DatabasePlace.relaxed(Folders.temporary("refunds-database")));
+                start(Progress.to(System.out), DatabaseOptions.nonDurable(Folders.temporary("refunds-database")));
     }
 
     /** A connection as the administrator, for tests that lock the server or change its accounts. */
@@ -133,33 +133,33 @@ public final class DatabaseServer implements AutoCloseable {
     }
 
     private SchemaAccess create(String schema) {
-        if (!NAME.matcher(schema).matches()) {
+        if (!SCHEMA_NAME.matcher(schema).matches()) {
             throw new IllegalArgumentException(
                     "a schema's name has small letters, digits and underscores, 24 at most: " + schema);
         }
         SchemaAccess access = new SchemaAccess(
-                address.url(schema), schema + "_migrate", Randoms.letters(24), schema + "_app", Randoms.letters(24));
+                address.url(schema), schema + "_migrate", Randoms.alphanumeric(24), schema + "_app", Randoms.alphanumeric(24));
         run(
                 // A binary collation by default, so that operation keys are case-sensitive in every column.
                 "CREATE DATABASE IF NOT EXISTS " + schema + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",
-                createUser(access.migrationUser()),
-                password(access.migrationUser(), access.migrationPassword()),
+                createUserSql(access.migrationUser()),
+                setPasswordSql(access.migrationUser(), access.migrationPassword()),
                 "GRANT ALL PRIVILEGES ON " + schema + ".* TO '" + access.migrationUser() + "'@'%' WITH GRANT OPTION",
-                createUser(access.user()),
-                password(access.user(), access.password()));
+                createUserSql(access.user()),
+                setPasswordSql(access.user(), access.password()));
         return access;
     }
 
-    private static String createUser(String user) {
-        return "CREATE USER IF NOT EXISTS '" + user + "'@'%' IDENTIFIED BY '" + Randoms.letters(24) + "'";
+    private static String createUserSql(String user) {
+        return "CREATE USER IF NOT EXISTS '" + user + "'@'%' IDENTIFIED BY '" + Randoms.alphanumeric(24) + "'";
     }
 
     /** The statement that sets a password. It is always run, because the user may exist from an earlier run. */
-    private static String password(String user, String password) {
+    private static String setPasswordSql(String user, String password) {
         return "ALTER USER '" + user + "'@'%' IDENTIFIED BY '" + password + "'";
     }
 
-    private String askProduct() {
+    private String queryProduct() {
         try (Connection connection = address.connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("SELECT VERSION()")) {

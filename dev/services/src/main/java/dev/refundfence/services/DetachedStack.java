@@ -35,7 +35,7 @@ public final class DetachedStack {
         while (true) {
             // Checked before reading the log, so that the last lines of an owner that exited are not lost.
             boolean alive = owner.isAlive();
-            Optional<StackState> state = StackState.running(folder);
+            Optional<StackState> state = StackState.findRunning(folder);
             List<String> lines = Folders.lines(log);
             // The indented lines are the stack's addresses. They are skipped, because the command prints them itself.
             lines.stream()
@@ -49,7 +49,7 @@ public final class DetachedStack {
             }
             if (!alive) {
                 AtExit.remove(stop);
-                throw new ServiceMissingException("the stack did not come up; what it said is in " + log);
+                throw new ServiceMissingException("the stack did not come up; its output is in " + log);
             }
             Processes.pause();
         }

@@ -26,7 +26,7 @@ final class FolderLock implements AutoCloseable {
     }
 
     /** @throws FolderInUseException if another run uses the folder now */
-    static FolderLock take(Path folder) {
+    static FolderLock acquire(Path folder) {
         Path file = Folders.create(folder).resolve("in-use.lock");
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -42,10 +42,10 @@ final class FolderLock implements AutoCloseable {
     }
 
     /** Waits until no other run uses the folder. */
-    static FolderLock await(Path folder) {
+    static FolderLock acquireWhenFree(Path folder) {
         while (true) {
             try {
-                return take(folder);
+                return acquire(folder);
             } catch (FolderInUseException notYet) {
                 Processes.pause();
             }

@@ -54,7 +54,7 @@ public final class Folders {
         try {
             return Files.setPosixFilePermissions(create(folder), PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot close the folder " + folder + " to others", e);
+            throw new UncheckedIOException("cannot restrict the folder " + folder + " to its owner", e);
         }
     }
 

@@ -9,16 +9,16 @@ import java.util.Map;
 
 /** Runs an installed {@code mysqld} on our own data folder, without touching the machine's database or settings. */
 final class InstalledDatabase {
-    private static final Duration INITIALISE = Duration.ofMinutes(3);
+    private static final Duration INITIALISE_TIMEOUT = Duration.ofMinutes(3);
 
     private InstalledDatabase() {}
 
-    static DatabaseServer start(Progress progress, DatabasePlace root, Path mysqld, ServerSource source) {
-        DatabasePlace place = root.within("mysql");
-        return MysqlProcess.start(place, source, () -> {
-            DatabasePlace template = MysqlProcess.template(
-                    "mysql-" + Integer.toHexString(version(mysqld, place).hashCode()));
-            MysqlProcess.initialise(place, template, () -> install(progress, mysqld, template));
+    static DatabaseServer start(Progress progress, DatabaseOptions root, Path mysqld, ServerSource source) {
+        DatabaseOptions options = root.inSubfolder("mysql");
+        return MysqlProcess.start(options, source, () -> {
+            DatabaseOptions template = MysqlProcess.template(
+                    "mysql-" + Integer.toHexString(version(mysqld, options).hashCode()));
+            MysqlProcess.initialise(options, template, () -> install(progress, mysqld, template));
             // mysqld accepts --no-defaults only as its first argument.
             return new MysqlProcess.Program(List.of("" + mysqld, "--no-defaults"), Map.of(), true);
         });
@@ -28,11 +28,11 @@ final class InstalledDatabase {
      * The output of {@code mysqld --version}. Some systems install MariaDB under that name. It is initialised
      * differently, so this then throws, and the next {@link ServerSource} is tried.
      */
-    private static String version(Path mysqld, DatabasePlace place) {
-        Path log = place.folder().resolve("version.log");
+    private static String version(Path mysqld, DatabaseOptions options) {
+        Path log = options.folder().resolve("version.log");
         // The log may be from another mysqld that was tried before.
         Folders.delete(log);
-        Child.run(List.of("" + mysqld, "--version"), log, INITIALISE);
+        ChildProcess.run(List.of("" + mysqld, "--version"), log, INITIALISE_TIMEOUT);
         String version = String.join(" ", Folders.lines(log));
         if (version.toLowerCase(Locale.ROOT).contains("mariadb")) {
             throw new ServiceMissingException(mysqld + " is MariaDB's: " + version);
@@ -40,14 +40,14 @@ final class InstalledDatabase {
         return version;
     }
 
-    private static void install(Progress progress, Path mysqld, DatabasePlace place) {
+    private static void install(Progress progress, Path mysqld, DatabaseOptions options) {
         progress.say("database: making an empty data folder (once)");
         List<String> arguments = new ArrayList<>(List.of("" + mysqld, "--no-defaults", "--initialize-insecure"));
-        arguments.addAll(MysqlProcess.rootUser());
-        arguments.add(MysqlProcess.tmpdir(place));
+        arguments.addAll(MysqlProcess.rootUserOption());
+        arguments.add(MysqlProcess.tmpdirOption(options));
         arguments.addAll(List.of(
-                "--datadir=" + MysqlProcess.data(place), "--secure-file-priv=NULL", "--performance-schema=OFF"));
-        arguments.addAll(MysqlProcess.NO_FLUSHES);
-        Child.run(arguments, MysqlProcess.log(place), INITIALISE);
+                "--datadir=" + MysqlProcess.data(options), "--secure-file-priv=NULL", "--performance-schema=OFF"));
+        arguments.addAll(MysqlProcess.NO_FLUSH_OPTIONS);
+        ChildProcess.run(arguments, MysqlProcess.log(options), INITIALISE_TIMEOUT);
     }
 }

@@ -21,10 +21,10 @@ public final class Instance {
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
 
     /** Covers a cold start on a busy machine with the first migration. */
-    private static final Duration READY = Duration.ofMinutes(3);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
 
     /** Long enough for a graceful shutdown, which waits for provider calls in flight. */
-    private static final Duration STOP = Duration.ofSeconds(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * How to run a Java service.
@@ -46,8 +46,8 @@ public final class Instance {
             environment = Map.copyOf(environment);
         }
 
-        /** A recipe for another instance, with free ports and its own log. */
-        Recipe another(String name, Map<String, String> changed) {
+        /** A copy for another instance, with free ports and its own log. */
+        Recipe forAnotherInstance(String name, Map<String, String> changed) {
             int port = Ports.free();
             int management = Ports.free();
             Map<String, String> own = new HashMap<>(environment);
@@ -65,14 +65,14 @@ public final class Instance {
     }
 
     private final Progress progress;
-    private final Recipe recipe;
-    private @Nullable Child child;
-    private long launched;
+    private final Recipe spec;
+    private @Nullable ChildProcess child;
+    private long launchedAtNanos;
     private boolean ready;
 
-    public Instance(Progress progress, Recipe recipe) {
+    public Instance(Progress progress, Recipe spec) {
         this.progress = progress;
-        this.recipe = recipe;
+        this.spec = spec;
     }
 
     /**
@@ -89,12 +89,12 @@ public final class Instance {
 
     /** Starts it without waiting; see {@link #awaitReady}. */
     public synchronized void launch() {
-        progress.say(recipe.name() + ": starting");
+        progress.say(spec.name() + ": starting");
         // The heap is limited, because all services of a stack share one machine.
         List<String> command = Processes.java(List.of("-Xmx512m"));
-        command.addAll(recipe.arguments());
-        child = Child.start(new Child.Command(recipe.name(), command, recipe.environment(), recipe.log()), STOP);
-        launched = System.nanoTime();
+        command.addAll(spec.arguments());
+        child = ChildProcess.start(new ChildProcess.Command(spec.name(), command, spec.environment(), spec.log()), STOP_TIMEOUT);
+        launchedAtNanos = System.nanoTime();
         ready = false;
     }
 
@@ -104,31 +104,31 @@ public final class Instance {
      * @throws ServiceMissingException if it ends or is not ready in time, with what its log says
      */
     public synchronized void awaitReady() {
-        Child starting = Objects.requireNonNull(child, "not launched");
+        ChildProcess starting = Objects.requireNonNull(child, "not launched");
         if (ready) {
             return;
         }
-        long reported = launched;
-        while (!Ports.isBusy(recipe.managementPort()) || !isReady()) {
+        long reported = launchedAtNanos;
+        while (!Ports.isBusy(spec.managementPort()) || !isReady()) {
             long now = System.nanoTime();
-            if (!starting.isAlive() || now - launched > READY.toNanos()) {
+            if (!starting.isAlive() || now - launchedAtNanos > READY_TIMEOUT.toNanos()) {
                 starting.stop();
-                throw new ServiceMissingException("the " + recipe.name() + " did not become ready at " + recipe.port()
-                        + "; " + recipe.log() + " ends with:\n" + lastLines());
+                throw new ServiceMissingException("the " + spec.name() + " did not become ready at " + spec.port()
+                        + "; " + spec.log() + " ends with:\n" + lastLines());
             }
             if (now - reported > Duration.ofSeconds(10).toNanos()) {
                 reported = now;
-                progress.say(recipe.name() + ": still starting after "
-                        + Duration.ofNanos(now - launched).toSeconds() + " s");
+                progress.say(spec.name() + ": still starting after "
+                        + Duration.ofNanos(now - launchedAtNanos).toSeconds() + " s");
             }
             Processes.pause();
         }
         ready = true;
-        progress.started(launched, recipe.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
+        progress.reportStarted(launchedAtNanos, spec.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
     }
 
     private String lastLines() {
-        List<String> lines = Folders.lines(recipe.log()).stream()
+        List<String> lines = Folders.lines(spec.log()).stream()
                 .filter(line -> !line.startsWith("\tat "))
                 .toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 12), lines.size()));
@@ -145,7 +145,7 @@ public final class Instance {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ServiceMissingException("interrupted while the " + recipe.name() + " was starting", e);
+            throw new ServiceMissingException("interrupted while the " + spec.name() + " was starting", e);
         }
     }
 
@@ -161,7 +161,7 @@ public final class Instance {
     /** Simulates a crash with SIGKILL and waits for the exit. Works on a suspended process too. */
     public synchronized void kill() {
         if (child != null) {
-            progress.say(recipe.name() + ": killed (process " + child.pid() + ")");
+            progress.say(spec.name() + ": killed (process " + child.pid() + ")");
             child.kill();
         }
     }
@@ -183,17 +183,17 @@ public final class Instance {
 
     /** Where it serves HTTP, without a slash at the end. */
     public String url() {
-        return "http://127.0.0.1:" + recipe.port();
+        return "http://127.0.0.1:" + spec.port();
     }
 
     /** The file that has the process's output. */
     public Path log() {
-        return recipe.log();
+        return spec.log();
     }
 
     /** Where its health and metrics are. */
     public String managementUrl() {
-        return "http://127.0.0.1:" + recipe.managementPort();
+        return "http://127.0.0.1:" + spec.managementPort();
     }
 
     private synchronized void freeze(boolean frozen) {

@@ -52,12 +52,12 @@ public final class Jars {
      * @throws ServiceMissingException if it is not built
      */
     public static Path unpack(Path jar, Path folder) {
-        return snapshot(jar, folder, Jars::extract);
+        return copyOnce(jar, folder, Jars::extract);
     }
 
     /** Copies a plain jar into the folder, so that a later build cannot replace it under a running JVM. */
     static Path copy(Path jar, Path folder) {
-        return snapshot(
+        return copyOnce(
                 jar,
                 folder,
                 (from, to) -> Files.copy(from, Files.createDirectory(to).resolve(from.getFileName())));
@@ -67,14 +67,14 @@ public final class Jars {
         void run(Path jar, Path folder) throws IOException;
     }
 
-    private static Path snapshot(Path jar, Path folder, Transfer transfer) {
+    private static Path copyOnce(Path jar, Path folder, Transfer transfer) {
         if (!Files.isRegularFile(jar)) {
             throw new ServiceMissingException(jar + " is not built. Run: ./refunds build");
         }
         Path jars = Folders.create(folder.resolve("jars"));
         Path unpacked = jars.resolve(jar.getFileName() + "-" + fingerprint(jar));
         if (!Files.exists(unpacked)) {
-            publish(jar, jars, unpacked, transfer);
+            transferAtomically(jar, jars, unpacked, transfer);
             deleteOlder(jars, jar.getFileName() + "-");
         }
         return unpacked.resolve(jar.getFileName());
@@ -96,18 +96,18 @@ public final class Jars {
      * Fills a temporary folder and renames it to {@code unpacked}, so that nobody sees a half-filled folder. If another
      * process gets there first, its copy is used.
      */
-    private static void publish(Path jar, Path jars, Path unpacked, Transfer transfer) {
+    private static void transferAtomically(Path jar, Path jars, Path unpacked, Transfer transfer) {
         try {
-            Path half = Files.createTempDirectory(jars, "half");
+            Path staging = Files.createTempDirectory(jars, "half");
             try {
-                transfer.run(jar, half.resolve("all"));
-                Files.move(half.resolve("all"), unpacked, StandardCopyOption.ATOMIC_MOVE);
+                transfer.run(jar, staging.resolve("all"));
+                Files.move(staging.resolve("all"), unpacked, StandardCopyOption.ATOMIC_MOVE);
             } catch (FileSystemException taken) {
                 if (!Files.exists(unpacked)) {
                     throw taken;
                 }
             } finally {
-                Folders.delete(half);
+                Folders.delete(staging);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot unpack " + jar + " to " + unpacked, e);
@@ -134,6 +134,6 @@ public final class Jars {
     private static void extract(Path jar, Path folder) {
         List<String> tool = Processes.java(List.of("-XX:TieredStopAtLevel=1", "-Djarmode=tools", "-jar", "" + jar));
         tool.addAll(List.of("extract", "--destination", "" + folder));
-        Child.run(tool, folder.resolveSibling("extract.log"), Duration.ofMinutes(3));
+        ChildProcess.run(tool, folder.resolveSibling("extract.log"), Duration.ofMinutes(3));
     }
 }

@@ -21,15 +21,15 @@ public final class LedgerCommand {
         if (System.getenv().containsKey("LEDGER_DB_URL")) {
             return run(program, arguments, Map.of());
         }
-        if (StackState.running(folder).isPresent()) {
+        if (StackState.findRunning(folder).isPresent()) {
             progress.say("ledger: with the database of the stack that is up");
             return run(program, arguments, LoginFile.ledgerVariables(folder));
         }
         if (Compose.hasData(folder)) {
             throw new ServiceMissingException("the stack's database is in Docker; start it with ./refunds up");
         }
-        DatabasePlace place = DatabasePlace.kept(folder.resolve("database"));
-        try (DatabaseServer database = DatabaseServer.start(progress, place)) {
+        DatabaseOptions options = DatabaseOptions.persistent(folder.resolve("database"));
+        try (DatabaseServer database = DatabaseServer.start(progress, options)) {
             return run(program, arguments, environment(database.createSchema("ledger")));
         }
     }

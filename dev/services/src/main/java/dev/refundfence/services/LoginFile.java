@@ -50,12 +50,12 @@ public final class LoginFile {
     }
 
     /** The path of a shell script that exports the address and secrets that a caller of this stack needs. */
-    public static Path ofCaller(Path folder) {
+    public static Path callerScript(Path folder) {
         return folder.resolve("caller.env");
     }
 
-    /** Writes the script {@link #ofCaller}. It also creates a schema for the example shop, and exports its login. */
-    public static void saveForCaller(Path folder, Stack stack) {
+    /** Writes the script {@link #callerScript}. It also creates a schema for the example shop, and exports its login. */
+    public static void saveCallerScript(Path folder, Stack stack) {
         Map<String, String> variables = new TreeMap<>(Map.of(
                 "REFUND_FENCE_URL", stack.applicationUrl(),
                 "REFUND_FENCE_SCOPE", stack.client().scope(),
@@ -71,7 +71,7 @@ public final class LoginFile {
                 "SHOP_DB_PASSWORD",
                 shop.migrationPassword()));
         Folders.write(
-                createPrivate(ofCaller(folder)),
+                createPrivate(callerScript(folder)),
                 variables.entrySet().stream()
                         .map(variable -> "export " + variable.getKey() + "='" + variable.getValue() + "'\n")
                         .collect(Collectors.joining()));

@@ -18,14 +18,14 @@ public final class MysqlNode implements AutoCloseable {
     /** The name of the server's administrator, who has all privileges. */
     public static final String USER = "node_admin";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final Path mysqld;
     private final Path folder;
     private final String password;
     private final int port = Ports.free();
     private List<String> options = List.of();
-    private @Nullable Child child;
+    private @Nullable ChildProcess child;
 
     private MysqlNode(Path mysqld, String password) {
         this.mysqld = mysqld;
@@ -39,14 +39,14 @@ public final class MysqlNode implements AutoCloseable {
      */
     public static Optional<MysqlNode> initialise(Progress progress) {
         return CondaForge.MYSQL.find(progress).map(mysqld -> {
-            MysqlNode node = new MysqlNode(mysqld, Randoms.letters(24));
+            MysqlNode node = new MysqlNode(mysqld, Randoms.alphanumeric(24));
             Path users = node.folder.resolve("users.sql");
             Folders.write(LoginFile.createPrivate(users), """
                     CREATE USER %1$s IDENTIFIED BY '%2$s';
                     GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;
                     DROP USER 'root'@'localhost';
                     """.formatted(USER, node.password));
-            Child.run(node.command(List.of("--initialize-insecure", "--init-file=" + users)), node.log(), PATIENCE);
+            ChildProcess.run(node.command(List.of("--initialize-insecure", "--init-file=" + users)), node.log(), TIMEOUT);
             return node;
         });
     }
@@ -81,15 +81,15 @@ public final class MysqlNode implements AutoCloseable {
                 "--gtid-mode=ON",
                 "--enforce-gtid-consistency=ON"));
         arguments.addAll(options);
-        child = Child.start(new Child.Command("mysqld", command(arguments), Map.of(), log()), PATIENCE);
-        child.awaitReady(port, PATIENCE, address(port)::answers);
+        child = ChildProcess.start(new ChildProcess.Command("mysqld", command(arguments), Map.of(), log()), TIMEOUT);
+        child.awaitReady(port, TIMEOUT, address(port)::acceptsConnections);
     }
 
     private List<String> command(List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 "" + mysqld, "--no-defaults", "--datadir=" + data(), "--tmpdir=" + folder, "--secure-file-priv=NULL"));
-        command.addAll(MysqlProcess.rootUser());
-        command.addAll(MysqlProcess.NO_FLUSHES);
+        command.addAll(MysqlProcess.rootUserOption());
+        command.addAll(MysqlProcess.NO_FLUSH_OPTIONS);
         command.addAll(arguments);
         return command;
     }
@@ -120,7 +120,7 @@ public final class MysqlNode implements AutoCloseable {
     public @Nullable String run(String... statements) {
         try (Connection connection = address(port).connect();
                 Statement statement = connection.createStatement()) {
-            connection.setNetworkTimeout(Runnable::run, (int) PATIENCE.toMillis());
+            connection.setNetworkTimeout(Runnable::run, (int) TIMEOUT.toMillis());
             String value = null;
             for (String sql : statements) {
                 ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null;

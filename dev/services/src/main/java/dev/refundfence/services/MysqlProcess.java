@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs one server program, MySQL's or MariaDB's, over its data folder. */
 final class MysqlProcess implements ServerControl {
-    private static final Duration START = Duration.ofSeconds(90);
-    private static final Duration STOP = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final String ADMIN = "services_admin";
-    private static final String INITIALISED = "initialised";
+    private static final String INITIALISED_MARKER = "initialised";
 
     /**
      * Options that turn flushing off; MariaDB does not support them. Data then survives a killed server, but not a
      * power cut.
      */
-    static final List<String> NO_FLUSHES =
+    static final List<String> NO_FLUSH_OPTIONS =
             List.of("--innodb-flush-method=nosync", "--innodb-doublewrite=OFF", "--innodb-log-writer-threads=OFF");
 
     /**
@@ -33,18 +33,18 @@ final class MysqlProcess implements ServerControl {
     record Program(List<String> command, Map<String, String> environment, boolean mysql) {}
 
     private final Program program;
-    private final DatabasePlace place;
+    private final DatabaseOptions options;
     private final FolderLock lock;
     private final int port;
     private final DatabaseAddress address;
-    private @Nullable Child child;
+    private @Nullable ChildProcess child;
 
-    private MysqlProcess(Program program, DatabasePlace place, FolderLock lock) {
+    private MysqlProcess(Program program, DatabaseOptions options, FolderLock lock) {
         this.program = program;
-        this.place = place;
+        this.options = options;
         this.lock = lock;
-        this.port = Ports.orFree(place.port());
-        this.address = new DatabaseAddress(port, ADMIN, Randoms.letters(24));
+        this.port = Ports.orFree(options.port());
+        this.address = new DatabaseAddress(port, ADMIN, Randoms.alphanumeric(24));
     }
 
     /**
@@ -52,10 +52,10 @@ final class MysqlProcess implements ServerControl {
      *
      * @param prepare initialises the data folder if necessary
      */
-    static DatabaseServer start(DatabasePlace place, ServerSource source, Supplier<Program> prepare) {
-        FolderLock lock = FolderLock.take(place.folder());
+    static DatabaseServer start(DatabaseOptions options, ServerSource source, Supplier<Program> prepare) {
+        FolderLock lock = FolderLock.acquire(options.folder());
         try {
-            MysqlProcess process = new MysqlProcess(prepare.get(), place, lock);
+            MysqlProcess process = new MysqlProcess(prepare.get(), options, lock);
             process.stopLeftover();
             process.start();
             return new DatabaseServer(process.address, source, process);
@@ -66,73 +66,73 @@ final class MysqlProcess implements ServerControl {
     }
 
     /** The folder in the cache that holds an empty database. New servers start from a copy of it. */
-    static DatabasePlace template(String name) {
-        return DatabasePlace.relaxed(Folders.createPrivate(Folders.cache().resolve("empty-databases/" + name)));
+    static DatabaseOptions template(String name) {
+        return DatabaseOptions.nonDurable(Folders.createPrivate(Folders.cache().resolve("empty-databases/" + name)));
     }
 
     /**
      * Creates the server's data folder, unless it exists. An installation takes seconds and a build starts many
      * servers, so {@code install} runs only once, on the template, and each server gets a copy.
      */
-    static void initialise(DatabasePlace place, DatabasePlace template, Runnable install) {
-        FolderLock alone = FolderLock.await(template.folder());
+    static void initialise(DatabaseOptions options, DatabaseOptions template, Runnable install) {
+        FolderLock alone = FolderLock.acquireWhenFree(template.folder());
         try (alone) {
             fillOnce(template, install);
         }
-        fillOnce(place, () -> {
-            Folders.copy(data(template), data(place));
+        fillOnce(options, () -> {
+            Folders.copy(data(template), data(options));
             // MySQL then gives the copy a server_uuid of its own.
-            Folders.delete(data(place).resolve("auto.cnf"));
+            Folders.delete(data(options).resolve("auto.cnf"));
         });
     }
 
-    private static void fillOnce(DatabasePlace place, Runnable fill) {
-        if (!isInitialised(place.folder())) {
+    private static void fillOnce(DatabaseOptions options, Runnable fill) {
+        if (!isInitialised(options.folder())) {
             // An interrupted run may have left an incomplete folder.
-            Folders.delete(data(place));
+            Folders.delete(data(options));
             fill.run();
-            Folders.write(place.folder().resolve(INITIALISED), "");
+            Folders.write(options.folder().resolve(INITIALISED_MARKER), "");
         }
     }
 
     static boolean isInitialised(Path folder) {
-        return Files.exists(folder.resolve(INITIALISED));
+        return Files.exists(folder.resolve(INITIALISED_MARKER));
     }
 
-    static Path data(DatabasePlace place) {
-        return place.folder().resolve("data");
+    static Path data(DatabaseOptions options) {
+        return options.folder().resolve("data");
     }
 
-    static Path log(DatabasePlace place) {
-        return place.folder().resolve("server.log");
+    static Path log(DatabaseOptions options) {
+        return options.folder().resolve("server.log");
     }
 
     /**
      * The option for the temporary folder. Each server needs its own, because a starting server deletes all temporary
      * tables that it finds there.
      */
-    static String tmpdir(DatabasePlace place) {
-        return "--tmpdir=" + Folders.create(place.folder().resolve("tmp"));
+    static String tmpdirOption(DatabaseOptions options) {
+        return "--tmpdir=" + Folders.create(options.folder().resolve("tmp"));
     }
 
     /** MySQL runs as root only with this option. */
-    static List<String> rootUser() {
+    static List<String> rootUserOption() {
         return "root".equals(System.getProperty("user.name")) ? List.of("--user=root") : List.of();
     }
 
     @Override
     public void start() {
-        Path adminFile = adminFile(address.password());
-        Child started = Child.start(
-                new Child.Command(
+        Path adminFile = writeAdminFile(address.password());
+        ChildProcess started = ChildProcess.start(
+                new ChildProcess.Command(
                         program.mysql() ? "mysqld" : "mariadbd",
                         arguments(adminFile),
                         program.environment(),
-                        log(place)),
-                STOP);
+                        log(options)),
+                STOP_TIMEOUT);
         child = started;
         try {
-            started.awaitReady(port, START, address::answers);
+            started.awaitReady(port, START_TIMEOUT, address::acceptsConnections);
         } finally {
             Folders.delete(adminFile);
         }
@@ -148,7 +148,7 @@ final class MysqlProcess implements ServerControl {
     /** A server without durable commits holds nothing to keep, so it is spared the seconds of an orderly shutdown. */
     @Override
     public void stop() {
-        if (child != null && place.durable()) {
+        if (child != null && options.durable()) {
             child.stop();
         }
         kill();
@@ -157,27 +157,27 @@ final class MysqlProcess implements ServerControl {
 
     private List<String> arguments(Path adminFile) {
         List<String> arguments = new ArrayList<>(program.command());
-        arguments.addAll(rootUser());
+        arguments.addAll(rootUserOption());
         arguments.addAll(List.of(
-                "--datadir=" + data(place),
-                tmpdir(place),
+                "--datadir=" + data(options),
+                tmpdirOption(options),
                 "--port=" + port,
                 "--bind-address=127.0.0.1",
                 // The socket's path is relative to the data folder, because an absolute path may be too long for a
                 // socket.
                 "--socket=mysql.sock",
-                "--pid-file=" + place.folder().resolve("server.pid"),
+                "--pid-file=" + options.folder().resolve("server.pid"),
                 "--init-file=" + adminFile,
                 // Otherwise the login of user@127.0.0.1 depends on the host name that this machine gives that address.
                 "--skip-name-resolve"));
         if (program.mysql()) {
             arguments.addAll(List.of("--mysqlx=OFF", "--performance-schema=OFF", "--secure-file-priv=NULL"));
-            arguments.addAll(place.durable() ? List.of() : NO_FLUSHES);
+            arguments.addAll(options.durable() ? List.of() : NO_FLUSH_OPTIONS);
         } else {
             // Otherwise MariaDB generates a new certificate at each start, which takes up to 15 s.
             arguments.add("--skip-ssl");
         }
-        arguments.addAll(place.serverOptions());
+        arguments.addAll(options.serverOptions());
         return arguments;
     }
 
@@ -185,8 +185,8 @@ final class MysqlProcess implements ServerControl {
      * SQL that the server runs at each start. It gives our administrator a new password, so that none must be stored, and drops root,
      * which the installers leave without a password.
      */
-    private Path adminFile(String password) {
-        Path file = place.folder().resolve("admin.sql");
+    private Path writeAdminFile(String password) {
+        Path file = options.folder().resolve("admin.sql");
         String user = "'" + ADMIN + "'@'127.0.0.1'";
         Folders.write(LoginFile.createPrivate(file), """
                 CREATE USER IF NOT EXISTS %1$s IDENTIFIED BY '%2$s';
@@ -199,13 +199,13 @@ final class MysqlProcess implements ServerControl {
 
     /** Stops a server that a killed run left behind. Two servers on one data folder would corrupt it. */
     private void stopLeftover() {
-        Optional<ProcessHandle> leftover = Folders.lines(place.folder().resolve("server.pid")).stream()
+        Optional<ProcessHandle> leftover = Folders.lines(options.folder().resolve("server.pid")).stream()
                 .map(String::strip)
                 .findFirst()
                 .filter(pid -> pid.matches("\\d{1,10}"))
                 .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)))
                 // The process id may have been reused.
-                .filter(process -> commandLine(process).contains(data(place).toString()));
+                .filter(process -> commandLine(process).contains(data(options).toString()));
         if (leftover.isPresent() && !Processes.terminate(leftover.get(), Duration.ofSeconds(20))) {
             leftover.get().destroyForcibly();
             leftover.get().onExit().join();

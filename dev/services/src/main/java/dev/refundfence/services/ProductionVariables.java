@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  *
  * <p>Example: an operator's shell exports {@code TEMPORAL_ADDRESS} and {@code REFUNDS_PROVIDERS_STRIPE_API_KEY}. A test that inherited
  * them would overwrite the installation's records in Temporal, and could refund real payments. So each of those JVMs removes such
- * variables as its first step, and no {@link Child} inherits one.
+ * variables as its first step, and no {@link ChildProcess} inherits one.
  */
 public final class ProductionVariables {
     // Every prefix that the application, the ledger, a client or one of their libraries reads. Spring also accepts
@@ -29,7 +29,7 @@ public final class ProductionVariables {
     private static final Set<String> JVM_OPTIONS = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
     private static final Pattern PROPERTY = Pattern.compile("-D([^=\\s]+)");
 
-    private static final String FOR_TESTS = "TEST_";
+    private static final String TEST_PREFIX = "TEST_";
 
     private ProductionVariables() {}
 
@@ -45,7 +45,7 @@ public final class ProductionVariables {
      * Removes the production variables from {@link System#getenv}, and returns their names, sorted. Call it before any
      * other thread reads the environment. Java has no API for this, so the JVM needs {@code --add-opens
      * java.base/java.util=ALL-UNNAMED}, which the pom and the launcher give. A {@link ProcessBuilder} still passes the
-     * old variables on unless its {@code environment()} is called, so start services as a {@link Child}.
+     * old variables on unless its {@code environment()} is called, so start services as a {@link ChildProcess}.
      *
      * @throws IllegalStateException if any is set and cannot be removed
      */
@@ -77,10 +77,10 @@ public final class ProductionVariables {
      * The settings that were given with the prefix {@code TEST_}, with that prefix removed. Example:
      * {@code TEST_REFUNDS_LEASE} gives {@code REFUNDS_LEASE}.
      */
-    static Map<String, String> forTests(Map<String, String> environment) {
+    static Map<String, String> withoutTestPrefix(Map<String, String> environment) {
         return environment.entrySet().stream()
-                .filter(variable -> variable.getKey().startsWith(FOR_TESTS))
-                .map(variable -> Map.entry(variable.getKey().substring(FOR_TESTS.length()), variable.getValue()))
+                .filter(variable -> variable.getKey().startsWith(TEST_PREFIX))
+                .map(variable -> Map.entry(variable.getKey().substring(TEST_PREFIX.length()), variable.getValue()))
                 .filter(variable -> NAME.matcher(variable.getKey()).matches())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }

@@ -10,7 +10,7 @@ public interface Progress {
     void say(String line);
 
     /** Reports that a service is up, with the time since {@code beganNanos} ({@link System#nanoTime}). */
-    default void started(long beganNanos, String line) {
+    default void reportStarted(long beganNanos, String line) {
         say(String.format(Locale.ROOT, "%s; started in %.1f s", line, (System.nanoTime() - beganNanos) / 1e9));
     }
 

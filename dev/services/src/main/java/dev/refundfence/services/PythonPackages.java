@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /** Packages from PyPI in a virtual environment of their own, so that nothing of the machine's Python changes. */
 public final class PythonPackages {
-    private static final Duration VENV = Duration.ofMinutes(2);
-    private static final Duration INSTALL = Duration.ofMinutes(5);
+    private static final Duration VENV_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(5);
 
     private PythonPackages() {}
 
@@ -37,14 +37,14 @@ public final class PythonPackages {
 
     private static void install(Path python3, Path folder, List<String> packages) {
         // Two builds at once must not install into one folder.
-        try (FolderLock lock = FolderLock.take(folder.resolveSibling(folder.getFileName() + "-install"))) {
+        try (FolderLock lock = FolderLock.acquire(folder.resolveSibling(folder.getFileName() + "-install"))) {
             Path log = lock.folder().resolve("install.log");
-            Child.run(List.of(python3.toString(), "-m", "venv", folder.toString()), log, VENV);
+            ChildProcess.run(List.of(python3.toString(), "-m", "venv", folder.toString()), log, VENV_TIMEOUT);
             String pip = folder.resolve("bin/pip").toString();
             Path file = folder.resolve("requirements.txt");
             Folders.write(file, String.join("\n", packages));
-            Child.run(
-                    List.of(pip, "install", "--quiet", "--no-deps", "--require-hashes", "-r", "" + file), log, INSTALL);
+            ChildProcess.run(
+                    List.of(pip, "install", "--quiet", "--no-deps", "--require-hashes", "-r", "" + file), log, INSTALL_TIMEOUT);
         }
     }
 }

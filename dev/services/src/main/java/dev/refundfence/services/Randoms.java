@@ -11,7 +11,7 @@ final class Randoms {
     private Randoms() {}
 
     /** Letters and digits that need no quoting, with 5 bits of entropy each. */
-    static String letters(int length) {
+    static String alphanumeric(int length) {
         return RANDOM.ints(length, 0, LETTERS.length())
                 .mapToObj(index -> LETTERS.substring(index, index + 1))
                 .collect(Collectors.joining());

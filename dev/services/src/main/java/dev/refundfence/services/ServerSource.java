@@ -18,10 +18,10 @@ enum ServerSource {
     /** The environment variable that limits and orders the sources, as in {@code TEST_SERVERS=docker,conda-forge}. */
     static final String VARIABLE = "TEST_SERVERS";
 
-    private final String word;
+    private final String id;
 
-    ServerSource(String word) {
-        this.word = word;
+    ServerSource(String id) {
+        this.id = id;
     }
 
     /** The sources that the environment variable {@link #VARIABLE} names; all if it is not set. */
@@ -29,19 +29,19 @@ enum ServerSource {
         return parse(System.getenv().getOrDefault(VARIABLE, ""));
     }
 
-    static List<ServerSource> parse(String words) {
-        return words.isBlank()
+    static List<ServerSource> parse(String ids) {
+        return ids.isBlank()
                 ? List.of(values())
-                : Stream.of(words.split(",", -1))
-                        .map(word -> named(word.strip()))
+                : Stream.of(ids.split(",", -1))
+                        .map(id -> byId(id.strip()))
                         .toList();
     }
 
-    private static ServerSource named(String word) {
+    private static ServerSource byId(String id) {
         return Stream.of(values())
-                .filter(source -> source.word.equals(word))
+                .filter(source -> source.id.equals(id))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(VARIABLE + " names \"" + word + "\"; it takes any of "
+                .orElseThrow(() -> new IllegalArgumentException(VARIABLE + " names \"" + id + "\"; it takes any of "
                         + Stream.of(values()).map(ServerSource::toString).collect(Collectors.joining(","))));
     }
 
@@ -52,17 +52,17 @@ enum ServerSource {
      * @param fix what to do if no source works, for the message
      * @param start returns empty if the source is not there, and throws {@link ServiceMissingException} if it is there but fails
      */
-    static <T> T first(String server, String fix, Progress progress, Function<ServerSource, Optional<T>> start) {
+    static <T> T startFirstAvailable(String server, String fix, Progress progress, Function<ServerSource, Optional<T>> start) {
         List<String> tried = new ArrayList<>();
         for (ServerSource source : allowed()) {
             try {
                 long began = System.nanoTime();
                 Optional<T> started = start.apply(source);
                 if (started.isPresent()) {
-                    progress.started(began, server + ": " + started.get());
+                    progress.reportStarted(began, server + ": " + started.get());
                     return started.get();
                 }
-                tried.add(source + ": not there");
+                tried.add(source + ": not available");
             } catch (FolderLock.FolderInUseException e) {
                 throw e;
             } catch (ServiceMissingException failed) {
@@ -76,6 +76,6 @@ enum ServerSource {
 
     @Override
     public String toString() {
-        return word;
+        return id;
     }
 }

@@ -27,7 +27,7 @@ public final class Stack implements AutoCloseable {
     private final DatabaseServer database;
     private final Instance ledger;
     private @Nullable Instance application;
-    private final List<Instance> others = new ArrayList<>();
+    private final List<Instance> additionalApplications = new ArrayList<>();
 
     private Stack(Progress progress, StackPlan plan, DatabaseServer database, TemporalServer temporal) {
         this.progress = progress;
@@ -36,7 +36,7 @@ public final class Stack implements AutoCloseable {
         this.temporal = temporal;
         this.settings = new StackSettings(plan, database.createSchema("refunds"), database.createSchema("ledger"));
         this.applicationVariables = settings.applicationEnvironment(temporal);
-        this.ledger = new Instance(progress, settings.ledgerRecipe());
+        this.ledger = new Instance(progress, settings.ledgerSpec());
     }
 
     /**
@@ -81,8 +81,8 @@ public final class Stack implements AutoCloseable {
 
     private static Stack withServers(Progress progress, StackPlan plan, Deque<Runnable> started) {
         Folders.createPrivate(plan.folder());
-        boolean kept = plan.temporal() == TemporalPlace.Keeping.FILE_WITH_UI;
-        Optional<Compose> compose = kept ? Compose.prepare(progress, plan) : Optional.empty();
+        boolean persistent = plan.temporal() == TemporalOptions.Storage.FILE_WITH_UI;
+        Optional<Compose> compose = persistent ? Compose.prepare(progress, plan) : Optional.empty();
         // A server that already listens on one of our ports is never used, because it may be a real one. Example: a
         // tunnel to a production Temporal server on port 7233.
         refuseBusyPorts(plan);
@@ -96,7 +96,7 @@ public final class Stack implements AutoCloseable {
                     containers.get().database(),
                     containers.get().temporal());
         }
-        TemporalPlace place = new TemporalPlace(
+        TemporalOptions options = new TemporalOptions(
                 Folders.create(plan.folder().resolve("temporal")),
                 plan.port(StackPort.TEMPORAL),
                 plan.port(StackPort.TEMPORAL_UI),
@@ -106,14 +106,14 @@ public final class Stack implements AutoCloseable {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             var temporal = CompletableFuture.supplyAsync(
                     () -> {
-                        TemporalServer server = TemporalServer.start(progress, place);
+                        TemporalServer server = TemporalServer.start(progress, options);
                         started.push(server::close);
                         return server;
                     },
                     threads);
             DatabaseServer database = DatabaseServer.start(
                     progress,
-                    new DatabasePlace(plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true, kept));
+                    new DatabaseOptions(plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true, persistent));
             started.push(database::close);
             return new Stack(progress, plan, database, temporal.join());
         } catch (CompletionException failed) {
@@ -136,7 +136,7 @@ public final class Stack implements AutoCloseable {
     /** The first instance of the application as a process. It receives the ledger's webhooks. */
     public synchronized Instance application() {
         if (application == null) {
-            application = new Instance(progress, settings.applicationRecipe(applicationVariables));
+            application = new Instance(progress, settings.applicationSpec(applicationVariables));
         }
         return application;
     }
@@ -155,8 +155,8 @@ public final class Stack implements AutoCloseable {
     public synchronized Instance addApplication(Map<String, String> changed) {
         // The first instance is number 1.
         Instance another = new Instance(
-                progress, settings.applicationRecipe(applicationVariables).another("application-" + (others.size() + 2), changed));
-        others.add(another);
+                progress, settings.applicationSpec(applicationVariables).forAnotherInstance("application-" + (additionalApplications.size() + 2), changed));
+        additionalApplications.add(another);
         return another;
     }
 
@@ -222,7 +222,7 @@ public final class Stack implements AutoCloseable {
     /** Stops the applications, the ledger, Temporal and the database, in this order. Idempotent. */
     @Override
     public synchronized void close() {
-        others.forEach(Instance::stop);
+        additionalApplications.forEach(Instance::stop);
         if (application != null) {
             application.stop();
         }

@@ -21,8 +21,8 @@ public record StackClient(String scope, String secret, String bearerKey) {
     // A signing secret needs at least 32 bytes.
     private static final int SECRET_LETTERS = 64;
 
-    static StackClient fresh() {
-        return new StackClient(SCOPE, Randoms.letters(SECRET_LETTERS), Randoms.letters(SECRET_LETTERS));
+    static StackClient generate() {
+        return new StackClient(SCOPE, Randoms.alphanumeric(SECRET_LETTERS), Randoms.alphanumeric(SECRET_LETTERS));
     }
 
     String bearerKeyHash() {

@@ -19,16 +19,16 @@ public record StackOperators(Operator first, Operator second) {
         }
     }
 
-    static StackOperators fresh() {
+    static StackOperators generate() {
         return new StackOperators(
-                new Operator("operator", Randoms.letters(SECRET_LETTERS)),
-                new Operator("second-operator", Randoms.letters(SECRET_LETTERS)));
+                new Operator("operator", Randoms.alphanumeric(SECRET_LETTERS)),
+                new Operator("second-operator", Randoms.alphanumeric(SECRET_LETTERS)));
     }
 
     /** The environment variables that configure them in the application, with a new key for their sessions. */
     Map<String, String> variables() {
         Map<String, String> variables = new HashMap<>();
-        variables.put("REFUNDS_DESK_SESSION_KEY", Randoms.letters(SECRET_LETTERS));
+        variables.put("REFUNDS_DESK_SESSION_KEY", Randoms.alphanumeric(SECRET_LETTERS));
         List<Operator> both = List.of(first, second);
         for (int i = 0; i < both.size(); i++) {
             String key = "REFUNDS_OPERATORS_" + i + "_";

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 public record StackPlan(
         Path folder,
         Map<StackPort, Integer> ports,
-        TemporalPlace.Keeping temporal,
+        TemporalOptions.Storage temporal,
         Map<String, String> settings,
         List<String> program) {
 
     /** The environment variable from which every JVM reads additional options. */
     static final String JAVA_OPTIONS = "JAVA_TOOL_OPTIONS";
 
-    private static final String SHORT_LIVED = Folders.lines(Folders.home().resolve(".mvn/short-lived.options")).stream()
+    private static final String SHORT_LIVED_JVM_OPTIONS = Folders.lines(Folders.home().resolve(".mvn/short-lived.options")).stream()
             .filter(line -> !line.startsWith("#"))
             .collect(Collectors.joining(" "));
 
@@ -36,7 +36,7 @@ public record StackPlan(
 
     /** A plan that runs the application's packaged jar. */
     public StackPlan(
-            Path folder, Map<StackPort, Integer> ports, TemporalPlace.Keeping temporal, Map<String, String> settings) {
+            Path folder, Map<StackPort, Integer> ports, TemporalOptions.Storage temporal, Map<String, String> settings) {
         this(folder, ports, temporal, settings, List.of());
     }
 
@@ -45,21 +45,21 @@ public record StackPlan(
      * from the environment, and also the application's settings that begin with {@code TEST_}, such as
      * {@code TEST_REFUNDS_PROVIDERS_STRIPE_API_KEY}.
      */
-    public static StackPlan kept(Path folder) {
+    public static StackPlan persistent(Path folder) {
         return new StackPlan(
                         folder,
                         StackPort.fromEnvironment(System.getenv()),
-                        TemporalPlace.Keeping.FILE_WITH_UI,
+                        TemporalOptions.Storage.FILE_WITH_UI,
                         // Turns off the check for a long gap in the database's heartbeats: this stack holds no real
                         // money, and may be down for days.
                         Map.of("REFUNDS_DB_MAX_HEARTBEAT_GAP", "0s"))
-                .with(ProductionVariables.forTests(System.getenv()));
+                .with(ProductionVariables.withoutTestPrefix(System.getenv()));
     }
 
     /** The plan for a demo or a test: free ports, and workflows in memory. The database flushes as in production. */
     public static StackPlan passing(Path folder) {
         return new StackPlan(
-                folder, StackPort.free(), TemporalPlace.Keeping.MEMORY_WITH_UI, Map.of(JAVA_OPTIONS, SHORT_LIVED));
+                folder, StackPort.free(), TemporalOptions.Storage.MEMORY_WITH_UI, Map.of(JAVA_OPTIONS, SHORT_LIVED_JVM_OPTIONS));
     }
 
     /** A copy with one more environment variable for the application. */

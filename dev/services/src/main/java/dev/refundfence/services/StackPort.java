@@ -14,14 +14,14 @@ public enum StackPort {
     APPLICATION(8080),
     APPLICATION_MANAGEMENT(8081);
 
-    private final int usual;
+    private final int defaultPort;
 
-    StackPort(int usual) {
-        this.usual = usual;
+    StackPort(int defaultPort) {
+        this.defaultPort = defaultPort;
     }
 
     public int usual() {
-        return usual;
+        return defaultPort;
     }
 
     /** The environment variable that overrides this port, such as {@code STACK_LEDGER_PORT}. */
@@ -33,7 +33,7 @@ public enum StackPort {
     public static Map<StackPort, Integer> fromEnvironment(Map<String, String> environment) {
         Map<StackPort, Integer> ports = new EnumMap<>(StackPort.class);
         for (StackPort port : values()) {
-            ports.put(port, port.chosen(environment.getOrDefault(port.setting(), "")));
+            ports.put(port, port.parse(environment.getOrDefault(port.setting(), "")));
         }
         return ports;
     }
@@ -47,9 +47,9 @@ public enum StackPort {
         return ports;
     }
 
-    private int chosen(String text) {
+    private int parse(String text) {
         if (text.isBlank()) {
-            return usual;
+            return defaultPort;
         }
         if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 65_535) {
             throw new IllegalArgumentException(setting() + " must be a port, 0 to 65535, but is " + text);

@@ -22,11 +22,11 @@ final class StackSettings {
 
     final SchemaAccess applicationSchema;
     final SchemaAccess ledgerSchema;
-    final StackClient client = StackClient.fresh();
-    final StackOperators operators = StackOperators.fresh();
+    final StackClient client = StackClient.generate();
+    final StackOperators operators = StackOperators.generate();
 
     /** The secret with which the application signs its requests to the ledger. */
-    final String ledgerSecret = Randoms.letters(SECRET_LETTERS);
+    final String ledgerSecret = Randoms.alphanumeric(SECRET_LETTERS);
 
     private final String webhookSecret = newWebhookSecret();
     private final StackPlan plan;
@@ -38,7 +38,7 @@ final class StackSettings {
     }
 
     private static String newWebhookSecret() {
-        byte[] letters = Randoms.letters(WEBHOOK_SECRET_LETTERS).getBytes(StandardCharsets.US_ASCII);
+        byte[] letters = Randoms.alphanumeric(WEBHOOK_SECRET_LETTERS).getBytes(StandardCharsets.US_ASCII);
         return "whsec_" + Base64.getEncoder().encodeToString(letters);
     }
 
@@ -58,7 +58,7 @@ final class StackSettings {
     }
 
     /** How to run the application as a process. It needs the packaged jar, unless the plan names another program. */
-    Instance.Recipe applicationRecipe(Map<String, String> environment) {
+    Instance.Recipe applicationSpec(Map<String, String> environment) {
         List<String> program = plan.program().isEmpty()
                 ? List.of("-jar", "" + Jars.unpack(Jars.application(), plan.folder()))
                 : plan.program();
@@ -86,7 +86,7 @@ final class StackSettings {
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }
 
-    Instance.Recipe ledgerRecipe() {
+    Instance.Recipe ledgerSpec() {
         Map<String, String> environment = ledgerVariables();
         environment.putAll(LOOPBACK);
         // Enables fault injection.

@@ -24,7 +24,7 @@ import java.util.Properties;
  */
 public record StackState(long pid, long startedAt, Map<String, String> addresses) {
     private static final String FILE = "stack.properties";
-    private static final Duration STOP = Duration.ofMinutes(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
 
     public StackState {
         addresses = Collections.unmodifiableMap(new LinkedHashMap<>(addresses));
@@ -37,25 +37,25 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
     }
 
     /** The state of the stack in that folder; empty unless its owner process is alive. */
-    public static Optional<StackState> running(Path folder) {
+    public static Optional<StackState> findRunning(Path folder) {
         return read(folder.resolve(FILE)).filter(state -> state.owner().isPresent());
     }
 
-    /** Atomically writes the file that {@link #running} reads. */
+    /** Atomically writes the file that {@link #findRunning} reads. */
     public void save(Path folder) {
         Properties properties = new Properties();
         properties.setProperty("pid", "" + pid);
         properties.setProperty("started-at", "" + startedAt);
-        int place = 0;
+        int position = 0;
         for (Map.Entry<String, String> address : addresses.entrySet()) {
-            properties.setProperty("address." + place++ + "." + address.getKey(), address.getValue());
+            properties.setProperty("address." + position++ + "." + address.getKey(), address.getValue());
         }
         try {
             StringWriter text = new StringWriter();
             properties.store(text, "The stack of ./refunds up; ./refunds down stops it.");
-            Path half = folder.resolve(FILE + ".new");
-            Folders.write(half, text.toString());
-            Files.move(half, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+            Path staging = folder.resolve(FILE + ".new");
+            Folders.write(staging, text.toString());
+            Files.move(staging, folder.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the state of the stack in " + folder, e);
         }
@@ -63,7 +63,7 @@ public record StackState(long pid, long startedAt, Map<String, String> addresses
 
     /** Sends SIGTERM to the owner and waits up to two minutes. Returns false if it is still alive. */
     public boolean stop(Path folder) {
-        if (!owner().map(owner -> Processes.terminate(owner, STOP)).orElse(true)) {
+        if (!owner().map(owner -> Processes.terminate(owner, STOP_TIMEOUT)).orElse(true)) {
             return false;
         }
         Folders.delete(folder.resolve(FILE));

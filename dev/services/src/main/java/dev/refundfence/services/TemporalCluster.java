@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Temporal's production server on a MySQL of its own, with the namespace {@code default}. Each node runs all four services. Not thread-safe. */
 public final class TemporalCluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Map<String, String> SCHEMAS =
             Map.of("temporal", "mysql/v8/temporal", "visibility", "mysql/v8/visibility");
 
@@ -21,7 +21,7 @@ public final class TemporalCluster implements AutoCloseable {
     private final MysqlNode database;
     private final Path folder = Folders.temporary("refunds-temporal-cluster");
     private final List<Integer> ports = new ArrayList<>();
-    private final Map<Integer, Child> nodes = new HashMap<>();
+    private final Map<Integer, ChildProcess> nodes = new HashMap<>();
 
     private TemporalCluster(Path programs, MysqlNode database) {
         this.programs = programs;
@@ -55,7 +55,7 @@ public final class TemporalCluster implements AutoCloseable {
         Path folder = Folders.create(Folders.cache().resolve("temporal-server"));
         if (!Files.exists(folder.resolve("bin/sql"))) {
             progress.say("compiling Temporal's server into " + folder + ", about ten minutes (once)");
-            Child.run(
+            ChildProcess.run(
                     List.of("" + Folders.home().resolve(".ci/install-temporal-server"), "" + folder),
                     folder.resolve("install.log"),
                     Duration.ofHours(1));
@@ -68,12 +68,12 @@ public final class TemporalCluster implements AutoCloseable {
         for (String step : List.of("setup-schema -v 0.0", "update-schema --schema-name " + schema)) {
             String options = "--ep 127.0.0.1 -p %s -u %s --pl mysql8 --db %s %s"
                     .formatted(database.port(), MysqlNode.USER, name, step);
-            Child.run(
+            ChildProcess.run(
                     Stream.concat(Stream.of("" + programs.resolve("sql")), Stream.of(options.split(" ", -1)))
                             .toList(),
                     Map.of("SQL_PASSWORD", database.password()),
                     folder.resolve("schema.log"),
-                    PATIENCE);
+                    TIMEOUT);
         }
     }
 
@@ -125,11 +125,11 @@ public final class TemporalCluster implements AutoCloseable {
                 "" + folder.resolve(node + ".yaml"),
                 "--allow-no-auth",
                 "start");
-        Child child = Child.start(
-                new Child.Command("temporal", command, TemporalProcess.ENVIRONMENT, folder.resolve(node + ".log")),
+        ChildProcess child = ChildProcess.start(
+                new ChildProcess.Command("temporal", command, TemporalProcess.ENVIRONMENT, folder.resolve(node + ".log")),
                 Duration.ofSeconds(15));
         nodes.put(node, child);
-        child.awaitReady(port(node), PATIENCE, new TemporalProbe("127.0.0.1:" + port(node))::tryToRegisterNamespace);
+        child.awaitReady(port(node), TIMEOUT, new TemporalProbe("127.0.0.1:" + port(node))::tryToRegisterNamespace);
     }
 
     /** The port of the node's frontend service, on the loopback address. */
@@ -156,7 +156,7 @@ public final class TemporalCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.values().forEach(Child::kill);
+        nodes.values().forEach(ChildProcess::kill);
         database.close();
     }
 }

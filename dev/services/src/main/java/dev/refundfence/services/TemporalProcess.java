@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the development server of Temporal's command-line tool. */
 final class TemporalProcess implements ServerControl {
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * The server's settings that differ from the defaults. Without the higher poll rate, each workflow step waits 50
@@ -23,28 +23,28 @@ final class TemporalProcess implements ServerControl {
     /** Settings of the Go runtime that trade memory, up to 2 GiB, for fewer garbage collections. */
     static final Map<String, String> ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");
 
-    private final Child.Command command;
+    private final ChildProcess.Command command;
     private final int port;
-    private @Nullable Child child;
+    private @Nullable ChildProcess child;
 
-    private TemporalProcess(Child.Command command, int port) {
+    private TemporalProcess(ChildProcess.Command command, int port) {
         this.command = command;
         this.port = port;
     }
 
-    static TemporalServer start(Path program, TemporalPlace place, ServerSource source) {
-        int port = Ports.orFree(place.port());
-        int uiPort = place.withUi() ? Ports.orFree(place.uiPort()) : 0;
+    static TemporalServer start(Path program, TemporalOptions options, ServerSource source) {
+        int port = Ports.orFree(options.port());
+        int uiPort = options.withUi() ? Ports.orFree(options.uiPort()) : 0;
         List<String> line = new ArrayList<>(List.of(program.toString()));
         line.addAll(arguments("127.0.0.1", port, uiPort));
-        if (place.keeping() == TemporalPlace.Keeping.FILE_WITH_UI) {
-            line.addAll(List.of("--db-filename", "" + place.folder().resolve("temporal.db")));
+        if (options.storage() == TemporalOptions.Storage.FILE_WITH_UI) {
+            line.addAll(List.of("--db-filename", "" + options.folder().resolve("temporal.db")));
         }
-        Path log = Folders.create(place.folder()).resolve("temporal.log");
-        var process = new TemporalProcess(new Child.Command("temporal", line, ENVIRONMENT, log), port);
+        Path log = Folders.create(options.folder()).resolve("temporal.log");
+        var process = new TemporalProcess(new ChildProcess.Command("temporal", line, ENVIRONMENT, log), port);
         process.start();
         return new TemporalServer(
-                "127.0.0.1:" + port, place.withUi() ? "http://127.0.0.1:" + uiPort : null, source, process);
+                "127.0.0.1:" + port, options.withUi() ? "http://127.0.0.1:" + uiPort : null, source, process);
     }
 
     /** The arguments of the {@code temporal} command. With a {@code uiPort} of 0 the server has no UI. */
@@ -60,8 +60,8 @@ final class TemporalProcess implements ServerControl {
 
     @Override
     public void start() {
-        child = Child.start(command, Duration.ofSeconds(15));
-        child.awaitReady(port, START, new TemporalProbe("127.0.0.1:" + port)::hasNamespace);
+        child = ChildProcess.start(command, Duration.ofSeconds(15));
+        child.awaitReady(port, START_TIMEOUT, new TemporalProbe("127.0.0.1:" + port)::hasNamespace);
     }
 
     @Override

@@ -54,17 +54,17 @@ public final class TemporalServer implements AutoCloseable {
      *
      * @throws ServiceMissingException if none works
      */
-    public static TemporalServer start(Progress progress, TemporalPlace place) {
-        return ServerSource.first(
+    public static TemporalServer start(Progress progress, TemporalOptions options) {
+        return ServerSource.startFirstAvailable(
                 "temporal",
                 "Start Docker, or put Temporal's command-line tool on the PATH.",
                 progress,
                 source -> switch (source) {
-                    case DOCKER -> Containers.temporal(progress, place);
-                    case PATH -> Processes.onPath("temporal").map(tool -> TemporalProcess.start(tool, place, source));
+                    case DOCKER -> Containers.temporal(progress, options);
+                    case PATH -> Processes.onPath("temporal").map(tool -> TemporalProcess.start(tool, options, source));
                     case CONDA_FORGE ->
-                        CondaForge.TEMPORAL.program(progress).map(tool -> TemporalProcess.start(tool, place, source));
-                    case EMBEDDED -> Optional.of(inJvm(place.port()));
+                        CondaForge.TEMPORAL.program(progress).map(tool -> TemporalProcess.start(tool, options, source));
+                    case EMBEDDED -> Optional.of(inJvm(options.port()));
                 });
     }
 
@@ -122,6 +122,6 @@ public final class TemporalServer implements AutoCloseable {
     private static final class Shared {
         static final TemporalServer STARTED = start(
                 Progress.to(System.out),
-                new TemporalPlace(Folders.temporary("refunds-temporal"), 0, 0, TemporalPlace.Keeping.MEMORY));
+                new TemporalOptions(Folders.temporary("refunds-temporal"), 0, 0, TemporalOptions.Storage.MEMORY));
     }
 }

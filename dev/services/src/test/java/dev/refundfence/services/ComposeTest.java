@@ -81,12 +81,12 @@ class ComposeTest {
 
     @Test
     void services_get_the_variables_that_a_stack_sets() {
-        StackPlan plan = new StackPlan(Path.of("f"), Map.of(), TemporalPlace.Keeping.FILE_WITH_UI, Map.of());
+        StackPlan plan = new StackPlan(Path.of("f"), Map.of(), TemporalOptions.Storage.FILE_WITH_UI, Map.of());
         StackSettings settings = new StackSettings(plan, SCHEMA, SCHEMA);
         Set<String> application = new TreeSet<>(
                 settings.applicationVariables("t").keySet());
-        application.addAll(StackOperators.fresh().variables().keySet());
-        application.addAll(StackPlan.kept(Path.of("f")).settings().keySet());
+        application.addAll(StackOperators.generate().variables().keySet());
+        application.addAll(StackPlan.persistent(Path.of("f")).settings().keySet());
         application.add("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP");
         assertThat(variables("application")).isEqualTo(application);
         assertThat(variables("ledger"))
@@ -97,14 +97,14 @@ class ComposeTest {
     void database_and_temporal_run_with_the_settings_of_up() {
         assertThat(strings(services.get("database").get("command")))
                 .containsExactlyInAnyOrderElementsOf(
-                        DatabasePlace.kept(Path.of("any")).serverOptions());
+                        DatabaseOptions.persistent(Path.of("any")).serverOptions());
         List<String> temporal = new ArrayList<>();
         TemporalServer.SEARCH_ATTRIBUTES.forEach(
                 (name, type) -> temporal.add("--search-attribute=" + name + "=" + type));
         TemporalProcess.DYNAMIC_CONFIG.forEach(setting -> temporal.add("--dynamic-config-value=" + setting));
         assertThat(strings(services.get("temporal").get("command"))).containsAll(temporal);
-        assertThat(services.get("database").get("image")).isEqualTo(Containers.MYSQL);
-        assertThat(services.get("temporal").get("image")).isEqualTo(Containers.TEMPORAL);
+        assertThat(services.get("database").get("image")).isEqualTo(Containers.MYSQL_IMAGE);
+        assertThat(services.get("temporal").get("image")).isEqualTo(Containers.TEMPORAL_IMAGE);
     }
 
     @Test

@@ -70,7 +70,7 @@ class DatabaseServerTest {
     @Test
     @Tag("slow")
     void killed_server_comes_back_at_its_address_with_its_data(@TempDir Path folder) throws SQLException {
-        try (DatabaseServer server = DatabaseServer.start(line -> {}, DatabasePlace.durable(folder))) {
+        try (DatabaseServer server = DatabaseServer.start(line -> {}, DatabaseOptions.durable(folder))) {
             SchemaAccess access = server.freshSchema();
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");
 
@@ -85,14 +85,14 @@ class DatabaseServerTest {
     @Test
     @Tag("slow")
     void kept_folder_keeps_its_schema_and_belongs_to_one_run_at_a_time(@TempDir Path folder) throws SQLException {
-        try (DatabaseServer first = DatabaseServer.start(line -> {}, DatabasePlace.kept(folder))) {
+        try (DatabaseServer first = DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder))) {
             SchemaAccess access = first.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "CREATE TABLE t (i INT)");
 
-            assertThatThrownBy(() -> DatabaseServer.start(line -> {}, DatabasePlace.kept(folder)))
+            assertThatThrownBy(() -> DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder)))
                     .hasMessageContaining("another run uses");
         }
-        try (DatabaseServer second = DatabaseServer.start(line -> {}, DatabasePlace.kept(folder))) {
+        try (DatabaseServer second = DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder))) {
             SchemaAccess access = second.createSchema("kept");
             run(access.url(), access.migrationUser(), access.migrationPassword(), "SELECT * FROM t");
         }

@@ -42,7 +42,7 @@ class ProductionVariablesTest {
     static final class Parent {
         public static void main(String[] arguments) {
             Path log = Path.of(arguments[0]);
-            Child.run(List.of("env"), Map.of("REFUNDS_DB_URL", "our-database"), log, Duration.ofMinutes(1));
+            ChildProcess.run(List.of("env"), Map.of("REFUNDS_DB_URL", "our-database"), log, Duration.ofMinutes(1));
             System.out.println(Folders.lines(log));
         }
     }
@@ -72,7 +72,7 @@ class ProductionVariablesTest {
 
     @Test
     void a_setting_for_tests_says_so_in_its_name() {
-        assertThat(ProductionVariables.forTests(
+        assertThat(ProductionVariables.withoutTestPrefix(
                         Map.of("TEST_REFUNDS_LEASE", "9s", "REFUNDS_DB_URL", "real", "TEST_SERVERS", "docker")))
                 .isEqualTo(Map.of("REFUNDS_LEASE", "9s"));
     }

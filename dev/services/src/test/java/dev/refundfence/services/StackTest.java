@@ -78,7 +78,7 @@ class StackTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Map<StackPort, Integer> ports = StackPort.free();
             ports.put(StackPort.LEDGER, taken.getLocalPort());
-            StackPlan plan = new StackPlan(home, ports, TemporalPlace.Keeping.MEMORY, Map.of());
+            StackPlan plan = new StackPlan(home, ports, TemporalOptions.Storage.MEMORY, Map.of());
             assertThatThrownBy(() -> Stack.start(line -> {}, plan, NO_MIGRATION))
                     .isInstanceOf(ServiceMissingException.class)
                     .hasMessageContaining("port " + taken.getLocalPort())

@@ -51,7 +51,7 @@ class TemporalServerTest {
     @Test
     @Tag("slow")
     void killed_server_comes_back_at_its_address_with_its_ui(@TempDir Path folder) throws Exception {
-        TemporalPlace place = new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.MEMORY_WITH_UI);
+        TemporalOptions place = new TemporalOptions(folder, 0, 0, TemporalOptions.Storage.MEMORY_WITH_UI);
         try (TemporalServer server = TemporalServer.start(line -> {}, place)) {
             TemporalProbe probe = new TemporalProbe(server.address());
 

@@ -30,9 +30,9 @@ public final class Audit {
 
     // A debit moves its amount. A refund moves its refunded_minor, which is 0 if it cancelled its debit. A returned
     // refund nets to zero and is not counted.
-    private static final Field<Long> MOVED =
+    private static final Field<Long> MOVED_AMOUNT =
             when(WALLET_TX.OP.eq(Op.DEBIT.name()), WALLET_TX.AMOUNT_MINOR).otherwise(WALLET_TX.REFUNDED_MINOR);
-    private static final Condition MOVES =
+    private static final Condition MOVES_MONEY =
             WALLET_TX.STATUS.eq(OK).and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()));
 
     private final LedgerTransactions transactions;
@@ -47,30 +47,30 @@ public final class Audit {
             // All statements must read one snapshot, or concurrent bookings would appear as differences.
             sql.connection(connection -> connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ));
             return Stream.of(
-                            balances(sql),
-                            sums(sql, DEBIT.REFUNDED_MINOR, REFUND.REFUNDED_MINOR, noCondition()),
-                            sums(
+                            checkBalances(sql),
+                            checkDebitTotals(sql, DEBIT.REFUNDED_MINOR, REFUND.REFUNDED_MINOR, noCondition()),
+                            checkDebitTotals(
                                     sql,
                                     DEBIT.PENDING_MINOR,
                                     REFUND.AMOUNT_MINOR,
                                     REFUND.STATUS.eq(Status.PENDING.name())),
-                            settlements(sql),
-                            strayReferences(sql),
-                            strayEntries(sql))
+                            checkSettlements(sql),
+                            checkDebitReferences(sql),
+                            checkWalletReferences(sql))
                     .flatMap(List::stream)
                     .toList();
         });
     }
 
     /** A balance is the opening balance minus debits plus refunds. */
-    private static List<Difference> balances(DSLContext sql) {
-        Field<Long> signed = when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED.neg()).otherwise(MOVED);
+    private static List<Difference> checkBalances(DSLContext sql) {
+        Field<Long> signed = when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED_AMOUNT.neg()).otherwise(MOVED_AMOUNT);
         Field<BigDecimal> recomputed =
                 WALLETS.OPENING_MINOR.cast(BigDecimal.class).plus(coalesce(sum(signed), inline(BigDecimal.ZERO)));
         return sql.select(WALLETS.SCOPE, WALLETS.ACCOUNT_ID, WALLETS.BALANCE_MINOR, recomputed)
                 .from(WALLETS)
                 .leftJoin(WALLET_TX)
-                .on(WALLET_TX.SCOPE.eq(WALLETS.SCOPE), WALLET_TX.ACCOUNT_ID.eq(WALLETS.ACCOUNT_ID), MOVES)
+                .on(WALLET_TX.SCOPE.eq(WALLETS.SCOPE), WALLET_TX.ACCOUNT_ID.eq(WALLETS.ACCOUNT_ID), MOVES_MONEY)
                 .groupBy(WALLETS.SCOPE, WALLETS.ACCOUNT_ID, WALLETS.OPENING_MINOR, WALLETS.BALANCE_MINOR)
                 .having(WALLETS.BALANCE_MINOR.cast(BigDecimal.class).ne(recomputed))
                 .fetch(row -> difference("balance_minor of a wallet", row));
@@ -80,7 +80,7 @@ public final class Audit {
      * Compares a stored total of each debit with the sum over its refunds. {@code refunded_minor} must equal what its
      * refunds moved, and {@code pending_minor} the amounts of its pending refunds.
      */
-    private static List<Difference> sums(DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refunds) {
+    private static List<Difference> checkDebitTotals(DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refunds) {
         Field<BigDecimal> recomputed = coalesce(sum(summed), inline(BigDecimal.ZERO));
         return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, stored, recomputed)
                 .from(DEBIT)
@@ -93,7 +93,7 @@ public final class Audit {
     }
 
     /** A settled debit has exactly one settlement; any other debit has none. */
-    private static List<Difference> settlements(DSLContext sql) {
+    private static List<Difference> checkSettlements(DSLContext sql) {
         Field<Integer> settled = count(SETTLEMENT.TX_ID);
         Field<Integer> expected = when(DEBIT.SETTLED_AT.isNull(), 0).otherwise(1);
         return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, expected, settled)
@@ -109,7 +109,7 @@ public final class Audit {
     /**
      * Finds refunds and settlements that reference no debit of the same wallet and currency. No foreign key does that.
      */
-    private static List<Difference> strayReferences(DSLContext sql) {
+    private static List<Difference> checkDebitReferences(DSLContext sql) {
         return sql.select(
                         WALLET_TX.SCOPE, WALLET_TX.TX_ID, WALLET_TX.REF_TX, inline("no such debit of the same wallet"))
                 .from(WALLET_TX)
@@ -124,7 +124,7 @@ public final class Audit {
     }
 
     /** Finds entries that belong to no wallet of the same currency. No foreign key does that. */
-    private static List<Difference> strayEntries(DSLContext sql) {
+    private static List<Difference> checkWalletReferences(DSLContext sql) {
         return sql.select(
                         WALLET_TX.SCOPE,
                         WALLET_TX.TX_ID,

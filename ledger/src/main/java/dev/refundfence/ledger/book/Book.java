@@ -29,7 +29,7 @@ public final class Book {
     }
 
     /** Books the request with {@link Execution#AT_ONCE}. */
-    public Booked book(Order order) {
+    public BookingResult book(Order order) {
         return book(order, Execution.AT_ONCE);
     }
 
@@ -40,21 +40,21 @@ public final class Book {
      * @throws Busy if rows stayed locked too long; nothing was booked
      * @throws CommitUnknownException if the COMMIT was not acknowledged; repeat the request to learn what happened
      */
-    public Booked book(Order order, Execution execution) {
+    public BookingResult book(Order order, Execution execution) {
         Optional<Refusal> invalid = Rules.validate(order);
         if (invalid.isPresent()) {
             // An invalid request is never stored, so an entry under its key must come from a different request. That
             // conflict is reported in preference to the validation error.
-            return find(order.key()).isPresent() ? keyConflict(order) : new Booked.Refused(invalid.get());
+            return find(order.key()).isPresent() ? keyConflict(order) : new BookingResult.Refused(invalid.get());
         }
         for (int tries = 1; ; tries++) {
             try {
                 return transactions.run(sql -> {
-                    Booked booked = Posting.post(sql, order, execution);
-                    return new TransactionResult<>(booked, booked instanceof Booked.Answered);
+                    BookingResult booked = Posting.post(sql, order, execution);
+                    return new TransactionResult<>(booked, booked instanceof BookingResult.Stored);
                 });
             } catch (DuplicateKeyException duplicate) {
-                Optional<Booked> earlier = earlier(order);
+                Optional<BookingResult> earlier = replayOrConflict(order);
                 if (earlier.isPresent()) {
                     return earlier.get();
                 }
@@ -73,7 +73,7 @@ public final class Book {
      * @throws Busy if rows stayed locked too long; nothing was changed
      * @throws CommitUnknownException if the COMMIT was not acknowledged; look the refund up to learn what happened
      */
-    public Changed finish(EntryKey refund, Ending ending) {
+    public ChangeResult finish(EntryKey refund, Ending ending) {
         return change(refund, ending == Ending.OK ? Transition.SUCCEED : Transition.FAIL);
     }
 
@@ -84,20 +84,20 @@ public final class Book {
      * @throws Busy as {@link #finish}
      * @throws CommitUnknownException as {@link #finish}
      */
-    public Changed returnRefund(EntryKey refund) {
+    public ChangeResult returnRefund(EntryKey refund) {
         return change(refund, Transition.RETURN);
     }
 
-    private Changed change(EntryKey refund, Transition transition) {
+    private ChangeResult change(EntryKey refund, Transition transition) {
         return transactions.run(sql -> {
-            Changed changed = new RefundChange(sql, transition).apply(refund);
-            return new TransactionResult<>(changed, changed instanceof Changed.Made);
+            ChangeResult changed = new RefundChange(sql, transition).apply(refund);
+            return new TransactionResult<>(changed, changed instanceof ChangeResult.Applied);
         });
     }
 
     /** The entry's stored result, with a debit's current refunded amount; empty if this scope has no such entry. */
-    public Optional<Answer> find(EntryKey key) {
-        return stored(key).map(StoredEntry::lookUp);
+    public Optional<EntryResult> find(EntryKey key) {
+        return findEntry(key).map(StoredEntry::currentResult);
     }
 
     /**
@@ -107,28 +107,28 @@ public final class Book {
      * @param limit the most entries to return, at least 1
      * @return empty if this scope has no such debit
      */
-    public Optional<List<Answer>> refundsOf(EntryKey debit, @Nullable String afterTxId, int limit) {
+    public Optional<List<EntryResult>> refundsOf(EntryKey debit, @Nullable String afterTxId, int limit) {
         return transactions.read(sql -> {
-            Entries entries = new Entries(sql);
+            EntryRows entries = new EntryRows(sql);
             return entries.find(debit)
                     .filter(entry -> entry.op() == Op.DEBIT)
                     .map(entry -> entries.refundsOf(debit, afterTxId, limit).stream()
-                            .map(StoredEntry::lookUp)
+                            .map(StoredEntry::currentResult)
                             .toList());
         });
     }
 
-    private Optional<Booked> earlier(Order order) {
-        return stored(order.key())
-                .map(entry -> entry.answers(order) ? new Booked.Answered(entry.replay()) : keyConflict(order));
+    private Optional<BookingResult> replayOrConflict(Order order) {
+        return findEntry(order.key())
+                .map(entry -> entry.isRepeatedBy(order) ? new BookingResult.Stored(entry.replay()) : keyConflict(order));
     }
 
-    private Optional<StoredEntry> stored(EntryKey key) {
-        return transactions.read(sql -> new Entries(sql).find(key));
+    private Optional<StoredEntry> findEntry(EntryKey key) {
+        return transactions.read(sql -> new EntryRows(sql).find(key));
     }
 
-    private static Booked keyConflict(Order order) {
-        return new Booked.Refused(new Refusal(
+    private static BookingResult keyConflict(Order order) {
+        return new BookingResult.Refused(new Refusal(
                 Reason.IDEMPOTENCY_KEY_CONFLICT,
                 "Idempotency-Key " + order.key().txId()
                         + " was used for another operation, account, amount, currency or ref_tx; use a new key for a new"
@@ -136,31 +136,31 @@ public final class Book {
     }
 
     /** The result of booking a request. */
-    public sealed interface Booked {
+    public sealed interface BookingResult {
 
         /** The entry is stored, by this request or an earlier one with the same key. Business refusals are stored too. */
-        record Answered(Answer answer) implements Booked {}
+        record Stored(EntryResult answer) implements BookingResult {}
 
         /** Another request held this key for longer than the lock wait. This request changed nothing. */
-        record InProgress() implements Booked {}
+        record InProgress() implements BookingResult {}
 
         /** The request is invalid; nothing was booked or stored. */
-        record Refused(Refusal refusal) implements Booked {}
+        record Refused(Refusal refusal) implements BookingResult {}
     }
 
     /** The result of finishing or returning a refund. */
-    public sealed interface Changed {
+    public sealed interface ChangeResult {
 
-        record Made(Answer answer) implements Changed {}
+        record Applied(EntryResult answer) implements ChangeResult {}
 
         /** Nothing changed; {@code answer} is the refund's current state. */
-        record NotMade(Answer answer, Why why) implements Changed {}
+        record NotApplied(EntryResult answer, NotAppliedReason why) implements ChangeResult {}
 
         /** This scope has no refund under this key. */
-        record NoSuchRefund() implements Changed {}
+        record NoSuchRefund() implements ChangeResult {}
 
         /** Why a change was not made. */
-        enum Why {
+        enum NotAppliedReason {
             /** The refund does not have the required status. */
             STATUS,
             /** The refund cancelled its debit and moved no money, so there is nothing to return. */

@@ -9,7 +9,7 @@ package dev.refundfence.ledger.book;
 public record EntryKey(String scope, String txId) {
 
     /** The key of another entry of the same client. */
-    EntryKey other(String otherTxId) {
+    EntryKey withTxId(String otherTxId) {
         return new EntryKey(scope, otherTxId);
     }
 

@@ -39,7 +39,7 @@ public sealed interface Order {
     }
 
     /** The key of the referenced debit; null for a debit. */
-    default @Nullable String referenced() {
+    default @Nullable String referencedDebit() {
         return switch (this) {
             case Debit debit -> null;
             case Refund refund -> refund.refTx();

@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.book;
 
-import dev.refundfence.ledger.book.Book.Booked;
+import dev.refundfence.ledger.book.Book.BookingResult;
 import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.StateTable.Cause;
@@ -9,72 +9,72 @@ import org.jooq.DSLContext;
 
 /**
  * Books one request inside one transaction. Rows are always locked in this order: the request's own entry, the debit,
- * the wallet. After a {@link Booked.Refused} the request's entry is still inserted, so the transaction must be rolled
+ * the wallet. After a {@link BookingResult.Refused} the request's entry is still inserted, so the transaction must be rolled
  * back.
  */
 final class Posting {
 
-    private final Entries entries;
-    private final Balances balances;
+    private final EntryRows entries;
+    private final WalletRows balances;
     private final Order order;
     private final Movement movement;
 
     private Posting(DSLContext sql, Order order, Movement movement) {
-        this.entries = new Entries(sql);
-        this.balances = new Balances(sql);
+        this.entries = new EntryRows(sql);
+        this.balances = new WalletRows(sql);
         this.order = order;
         this.movement = movement;
     }
 
     /** Reserves the request's key by inserting its entry, and continues only if that succeeds. */
-    static Booked post(DSLContext sql, Order order, Execution execution) {
-        if (!new Entries(sql).insert(order)) {
-            return new Booked.InProgress();
+    static BookingResult post(DSLContext sql, Order order, Execution execution) {
+        if (!new EntryRows(sql).insert(order)) {
+            return new BookingResult.InProgress();
         }
         return switch (order) {
             case Order.Debit debit -> new Posting(sql, debit, debit.movement()).debit();
             case Order.Refund refund ->
-                new Posting(sql, refund, refund.movement()).refund(refund.key().other(refund.refTx()), execution);
+                new Posting(sql, refund, refund.movement()).refund(refund.key().withTxId(refund.refTx()), execution);
             case Order.Settlement settlement -> settle(sql, settlement);
         };
     }
 
-    private Booked debit() {
+    private BookingResult debit() {
         Optional<Wallet> wallet = lockWallet();
         Optional<Refusal> refusal = checkWallet(wallet);
         if (refusal.isPresent()) {
-            return new Booked.Refused(refusal.get());
+            return new BookingResult.Refused(refusal.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
-        Status status = Rules.debit(balance, movement.amountMinor());
-        return decide(status, balance, status == Status.OK ? -movement.amountMinor() : 0);
+        Status status = Rules.debitStatus(balance, movement.amountMinor());
+        return moveAndStoreResult(status, balance, status == Status.OK ? -movement.amountMinor() : 0);
     }
 
-    private Booked refund(EntryKey debitKey, Execution execution) {
-        return entries.exists(debitKey) ? refundExisting(debitKey, execution) : cancel(debitKey);
+    private BookingResult refund(EntryKey debitKey, Execution execution) {
+        return entries.exists(debitKey) ? refundExisting(debitKey, execution) : cancelMissingDebit(debitKey);
     }
 
-    private Booked refundExisting(EntryKey debitKey, Execution execution) {
+    private BookingResult refundExisting(EntryKey debitKey, Execution execution) {
         StoredEntry debit = entries.lock(debitKey);
-        Optional<Refusal> refusal = Rules.mismatch(debit, movement);
+        Optional<Refusal> refusal = Rules.requireMatchingDebit(debit, movement);
         if (refusal.isPresent()) {
-            return new Booked.Refused(refusal.get());
+            return new BookingResult.Refused(refusal.get());
         }
         // The entry of a debit proves that its wallet existed with this currency, and wallets are never deleted.
         long balance = lockWallet().orElseThrow().balanceMinor();
-        Status status = Rules.refund(debit, movement.amountMinor());
+        Status status = Rules.refundStatus(debit, movement.amountMinor());
         if (status != Status.OK) {
-            return decide(status, balance, 0);
+            return moveAndStoreResult(status, balance, 0);
         }
         long amount = movement.amountMinor();
         return switch (execution) {
             case AT_ONCE -> {
-                entries.updateTotals(debit, Cause.REFUND, debit.totals().refunded(amount));
-                yield decide(Status.OK, balance, amount);
+                entries.updateTotals(debit, Cause.REFUND, debit.totals().plusRefunded(amount));
+                yield moveAndStoreResult(Status.OK, balance, amount);
             }
             case PENDING -> {
-                entries.updateTotals(debit, Cause.REFUND, debit.totals().reserved(amount));
-                yield decide(Status.PENDING, balance, 0);
+                entries.updateTotals(debit, Cause.REFUND, debit.totals().plusPending(amount));
+                yield moveAndStoreResult(Status.PENDING, balance, 0);
             }
         };
     }
@@ -84,38 +84,38 @@ final class Posting {
      * that neither moves money. If the debit arrives at the same time, the primary key admits only one of the two. If
      * the debit wins, this transaction fails and is retried.
      */
-    private Booked cancel(EntryKey debitKey) {
+    private BookingResult cancelMissingDebit(EntryKey debitKey) {
         entries.insertTombstone(debitKey, movement);
         Optional<Wallet> wallet = lockWallet();
         Optional<Refusal> refusal = checkWallet(wallet);
         if (refusal.isPresent()) {
-            return new Booked.Refused(refusal.get());
+            return new BookingResult.Refused(refusal.get());
         }
         long balance = wallet.orElseThrow().balanceMinor();
-        entries.decide(debitKey, Cause.TOMBSTONE, tombstone(debitKey, balance));
-        return decide(Status.OK, balance, 0);
+        entries.writeFirstResult(debitKey, Cause.TOMBSTONE, tombstone(debitKey, balance));
+        return moveAndStoreResult(Status.OK, balance, 0);
     }
 
     /** A settlement takes its wallet and amount from its debit. */
-    private static Booked settle(DSLContext sql, Order.Settlement order) {
-        Entries entries = new Entries(sql);
-        EntryKey debitKey = order.key().other(order.refTx());
+    private static BookingResult settle(DSLContext sql, Order.Settlement order) {
+        EntryRows entries = new EntryRows(sql);
+        EntryKey debitKey = order.key().withTxId(order.refTx());
         if (!entries.exists(debitKey)) {
-            return new Booked.Refused(Rules.unknownDebit(debitKey));
+            return new BookingResult.Refused(Rules.unknownDebit(debitKey));
         }
         StoredEntry debit = entries.lock(debitKey);
         Optional<Refusal> refusal = Rules.requireDebit(debit);
         if (refusal.isPresent()) {
-            return new Booked.Refused(refusal.get());
+            return new BookingResult.Refused(refusal.get());
         }
         Posting posting = new Posting(sql, order, debit.movement());
         // The wallet is locked although nothing moves, so that the reported balance is the one right after this entry.
         long balance = posting.lockWallet().orElseThrow().balanceMinor();
-        Status status = Rules.settle(debit);
+        Status status = Rules.settlementStatus(debit);
         if (status == Status.OK) {
             entries.updateTotals(debit, Cause.SETTLE, debit.totals().asSettled());
         }
-        return posting.decide(status, balance, 0);
+        return posting.moveAndStoreResult(status, balance, 0);
     }
 
     private Optional<Wallet> lockWallet() {
@@ -126,7 +126,7 @@ final class Posting {
         if (wallet.isEmpty()) {
             return Optional.of(new Refusal(
                     Reason.ACCOUNT_UNKNOWN,
-                    "account_id " + movement.accountId() + " is no wallet of this client; make it first"));
+                    "account_id " + movement.accountId() + " is not a wallet of this client; create it first"));
         }
         String currency = wallet.get().currency();
         return currency.equals(movement.currency())
@@ -136,15 +136,15 @@ final class Posting {
                         "account_id " + movement.accountId() + " is in " + currency + "; send that currency"));
     }
 
-    private Booked decide(Status status, long balance, long moved) {
+    private BookingResult moveAndStoreResult(Status status, long balance, long moved) {
         if (moved != 0) {
             balances.add(order.key().scope(), movement.accountId(), moved);
         }
-        Answer answer = new Answer(
+        EntryResult answer = new EntryResult(
                 order.op(),
                 status,
                 order.key().txId(),
-                order.referenced(),
+                order.referencedDebit(),
                 movement.accountId(),
                 movement.amountMinor(),
                 movement.currency(),
@@ -152,12 +152,12 @@ final class Posting {
                 // A debit takes money out (moved < 0), and nothing of it is refunded yet.
                 Math.max(moved, 0),
                 false);
-        entries.decide(order.key(), Cause.of(order.op()), answer);
-        return new Booked.Answered(answer);
+        entries.writeFirstResult(order.key(), Cause.of(order.op()), answer);
+        return new BookingResult.Stored(answer);
     }
 
-    private Answer tombstone(EntryKey debitKey, long balance) {
-        return new Answer(
+    private EntryResult tombstone(EntryKey debitKey, long balance) {
+        return new EntryResult(
                 Op.DEBIT,
                 Status.CANCELLED,
                 debitKey.txId(),

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.book;
 
-import dev.refundfence.ledger.book.Book.Changed;
-import dev.refundfence.ledger.book.Book.Changed.Why;
+import dev.refundfence.ledger.book.Book.ChangeResult;
+import dev.refundfence.ledger.book.Book.ChangeResult.NotAppliedReason;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import dev.refundfence.ledger.book.StoredEntry.Totals;
 import java.util.Optional;
@@ -13,41 +13,41 @@ import org.jooq.DSLContext;
  */
 final class RefundChange {
 
-    private final Entries entries;
-    private final Balances balances;
+    private final EntryRows entries;
+    private final WalletRows balances;
     private final Transition transition;
 
     RefundChange(DSLContext sql, Transition transition) {
-        this.entries = new Entries(sql);
-        this.balances = new Balances(sql);
+        this.entries = new EntryRows(sql);
+        this.balances = new WalletRows(sql);
         this.transition = transition;
     }
 
-    Changed apply(EntryKey key) {
-        Optional<StoredEntry> refund = entries.lockIfThere(key).filter(entry -> entry.op() == Op.REFUND);
-        return refund.isPresent() ? change(refund.get()) : new Changed.NoSuchRefund();
+    ChangeResult apply(EntryKey key) {
+        Optional<StoredEntry> refund = entries.lockIfExists(key).filter(entry -> entry.op() == Op.REFUND);
+        return refund.isPresent() ? change(refund.get()) : new ChangeResult.NoSuchRefund();
     }
 
-    private Changed change(StoredEntry refund) {
+    private ChangeResult change(StoredEntry refund) {
         StoredEntry debit = entries.lock(refund.debitKey());
         long balance = balances.lock(refund.key().scope(), refund.movement().accountId())
                 .orElseThrow()
                 .balanceMinor();
-        Optional<Why> obstacle = Rules.obstacle(transition, refund, balance);
+        Optional<NotAppliedReason> obstacle = Rules.obstacle(transition, refund, balance);
         return obstacle.isPresent()
-                ? new Changed.NotMade(refund.lookUp(), obstacle.get())
-                : new Changed.Made(write(refund, debit, balance));
+                ? new ChangeResult.NotApplied(refund.currentResult(), obstacle.get())
+                : new ChangeResult.Applied(write(refund, debit, balance));
     }
 
-    private Answer write(StoredEntry refund, StoredEntry debit, long balance) {
+    private EntryResult write(StoredEntry refund, StoredEntry debit, long balance) {
         long amount = refund.movement().amountMinor();
-        long moved = transition.moves(amount);
+        long moved = transition.balanceChange(amount);
         entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), amount));
         if (moved != 0) {
             balances.add(refund.key().scope(), refund.movement().accountId(), moved);
         }
         // Money that left the wallet again is no longer refunded.
-        Answer answer = refund.replay().changed(transition.to, balance + moved, Math.max(moved, 0));
+        EntryResult answer = refund.replay().withStatus(transition.to, balance + moved, Math.max(moved, 0));
         entries.change(refund, transition.cause, answer);
         return answer;
     }
@@ -72,7 +72,7 @@ final class RefundChange {
         }
 
         /** The change to the wallet's balance for a refund of this amount. */
-        long moves(long amountMinor) {
+        long balanceChange(long amountMinor) {
             return switch (this) {
                 case SUCCEED -> amountMinor;
                 case FAIL -> 0;
@@ -83,9 +83,9 @@ final class RefundChange {
         /** The debit's totals after this transition. */
         Totals applyTo(Totals debit, long amountMinor) {
             return switch (this) {
-                case SUCCEED -> debit.reserved(-amountMinor).refunded(amountMinor);
-                case FAIL -> debit.reserved(-amountMinor);
-                case RETURN -> debit.refunded(-amountMinor);
+                case SUCCEED -> debit.plusPending(-amountMinor).plusRefunded(amountMinor);
+                case FAIL -> debit.plusPending(-amountMinor);
+                case RETURN -> debit.plusRefunded(-amountMinor);
             };
         }
     }

@@ -1,11 +1,11 @@
 package dev.refundfence.ledger.book;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.ledger.book.Book.Changed.Why;
+import dev.refundfence.ledger.book.Book.ChangeResult.NotAppliedReason;
 import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.RefundChange.Transition;
 import dev.refundfence.ledger.book.Refusal.Reason;
-import dev.refundfence.ledger.book.Wallets.Opening;
+import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import java.util.Currency;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +23,7 @@ final class Rules {
     private Rules() {}
 
     static Optional<Refusal> validate(Order order) {
-        if (order.key().txId().equals(order.referenced())) {
+        if (order.key().txId().equals(order.referencedDebit())) {
             return refuse(
                     Reason.REF_TX_INVALID, "ref_tx is the request's own Idempotency-Key; give the request its own key");
         }
@@ -44,7 +44,7 @@ final class Rules {
         return Optional.empty();
     }
 
-    static Optional<Refusal> validate(Opening opening) {
+    static Optional<Refusal> validate(OpenRequest opening) {
         if (!CURRENCIES.contains(opening.currency())) {
             return unknownCurrency();
         }
@@ -54,7 +54,7 @@ final class Rules {
         return Optional.empty();
     }
 
-    static Status debit(long balanceMinor, long amountMinor) {
+    static Status debitStatus(long balanceMinor, long amountMinor) {
         return balanceMinor >= amountMinor ? Status.OK : Status.INSUFFICIENT_FUNDS;
     }
 
@@ -63,18 +63,18 @@ final class Rules {
      *
      * @param debit the locked row
      */
-    static Status refund(StoredEntry debit, long amountMinor) {
+    static Status refundStatus(StoredEntry debit, long amountMinor) {
         if (debit.status() != Status.OK) {
             return Status.NOTHING_TO_REFUND;
         }
         return switch (debit.totals().state()) {
             case SETTLED -> Status.ALREADY_SETTLED;
             case OPEN, REFUNDED ->
-                fit(debit.movement().amountMinor() - debit.totals().takenMinor(), amountMinor);
+                statusForAmount(debit.movement().amountMinor() - debit.totals().refundedOrPendingMinor(), amountMinor);
         };
     }
 
-    private static Status fit(long refundableMinor, long amountMinor) {
+    private static Status statusForAmount(long refundableMinor, long amountMinor) {
         if (refundableMinor == 0) {
             return Status.NOTHING_TO_REFUND;
         }
@@ -86,7 +86,7 @@ final class Rules {
      *
      * @param debit the locked row
      */
-    static Status settle(StoredEntry debit) {
+    static Status settlementStatus(StoredEntry debit) {
         if (debit.status() != Status.OK) {
             return Status.NOTHING_TO_SETTLE;
         }
@@ -103,26 +103,26 @@ final class Rules {
      * @param refund the locked row
      * @param balanceMinor the balance of its locked wallet
      */
-    static Optional<Why> obstacle(Transition transition, StoredEntry refund, long balanceMinor) {
-        long moves = transition.moves(refund.movement().amountMinor());
+    static Optional<NotAppliedReason> obstacle(Transition transition, StoredEntry refund, long balanceMinor) {
+        long moves = transition.balanceChange(refund.movement().amountMinor());
         if (refund.status() != transition.from) {
-            return Optional.of(Why.STATUS);
+            return Optional.of(NotAppliedReason.STATUS);
         }
         if (moves < 0 && refund.totals().refundedMinor() == 0) {
-            return Optional.of(Why.NOTHING_MOVED);
+            return Optional.of(NotAppliedReason.NOTHING_MOVED);
         }
-        return balanceMinor + moves < 0 ? Optional.of(Why.WALLET_HOLDS_LESS) : Optional.empty();
+        return balanceMinor + moves < 0 ? Optional.of(NotAppliedReason.WALLET_HOLDS_LESS) : Optional.empty();
     }
 
     /** Refuses a refund unless it references a debit of the same wallet and currency. */
-    static Optional<Refusal> mismatch(StoredEntry referenced, Movement refund) {
-        String named = named(referenced.key());
+    static Optional<Refusal> requireMatchingDebit(StoredEntry referenced, Movement refund) {
+        String named = describeReference(referenced.key());
         Movement debit = referenced.movement();
         if (referenced.op() != Op.DEBIT) {
             return requireDebit(referenced);
         }
         if (!debit.accountId().equals(refund.accountId())) {
-            return refuse(Reason.ACCOUNT_MISMATCH, named + " is of another account; send the debit's account_id");
+            return refuse(Reason.ACCOUNT_MISMATCH, named + " belongs to another account; send the debit's account_id");
         }
         if (!debit.currency().equals(refund.currency())) {
             return refuse(Reason.CURRENCY_MISMATCH, named + " is in " + debit.currency() + "; send that currency");
@@ -134,7 +134,7 @@ final class Rules {
     static Optional<Refusal> requireDebit(StoredEntry referenced) {
         return referenced.op() == Op.DEBIT
                 ? Optional.empty()
-                : refuse(Reason.REF_TX_INVALID, named(referenced.key()) + " is no debit; name the debit");
+                : refuse(Reason.REF_TX_INVALID, describeReference(referenced.key()) + " is not a debit; name the debit");
     }
 
     /**
@@ -144,10 +144,10 @@ final class Rules {
     static Refusal unknownDebit(EntryKey debit) {
         return new Refusal(
                 Reason.REF_TX_UNKNOWN,
-                named(debit) + " has not come to this client's books; send the debit, then the same request again");
+                describeReference(debit) + " is not a known debit of this client; send the debit, then repeat this request");
     }
 
-    private static String named(EntryKey debit) {
+    private static String describeReference(EntryKey debit) {
         return "ref_tx " + debit.txId();
     }
 

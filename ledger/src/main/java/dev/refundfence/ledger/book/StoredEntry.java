@@ -20,17 +20,17 @@ record StoredEntry(
      * Whether the request repeats the one that created this entry. A debit that was cancelled before it arrived (a
      * tombstone) has no hash, and matches any debit.
      */
-    boolean answers(Order order) {
+    boolean isRepeatedBy(Order order) {
         return requestHash == null ? order instanceof Order.Debit : requestHash.equals(order.hash());
     }
 
     /** The key of the debit that this refund or settlement references. */
     EntryKey debitKey() {
-        return key.other(Objects.requireNonNull(refTx, "a debit names no other entry"));
+        return key.withTxId(Objects.requireNonNull(refTx, "a debit names no other entry"));
     }
 
     /** The result stored at the last status change, marked as a replay. */
-    Answer replay() {
+    EntryResult replay() {
         if (response == null) {
             throw new IllegalStateException("a committed entry has no answer: " + key);
         }
@@ -38,7 +38,7 @@ record StoredEntry(
     }
 
     /** Like {@link #replay}, with the current refunded amount. */
-    Answer lookUp() {
+    EntryResult currentResult() {
         return replay().withRefunded(totals.refundedMinor());
     }
 
@@ -52,15 +52,15 @@ record StoredEntry(
     record Totals(long refundedMinor, long pendingMinor, boolean settled) {
 
         /** The amount that is no longer refundable. */
-        long takenMinor() {
+        long refundedOrPendingMinor() {
             return refundedMinor + pendingMinor;
         }
 
-        Totals refunded(long amountMinor) {
+        Totals plusRefunded(long amountMinor) {
             return new Totals(refundedMinor + amountMinor, pendingMinor, settled);
         }
 
-        Totals reserved(long amountMinor) {
+        Totals plusPending(long amountMinor) {
             return new Totals(refundedMinor, pendingMinor + amountMinor, settled);
         }
 
@@ -73,7 +73,7 @@ record StoredEntry(
             if (settled) {
                 return DebitState.SETTLED;
             }
-            return takenMinor() > 0 ? DebitState.REFUNDED : DebitState.OPEN;
+            return refundedOrPendingMinor() > 0 ? DebitState.REFUNDED : DebitState.OPEN;
         }
     }
 }

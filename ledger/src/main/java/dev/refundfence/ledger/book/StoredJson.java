@@ -21,7 +21,7 @@ final class StoredJson {
         return JSON.writeValueAsString(value);
     }
 
-    static Answer read(String text) {
-        return JSON.readValue(text, Answer.class);
+    static EntryResult read(String text) {
+        return JSON.readValue(text, EntryResult.class);
     }
 }

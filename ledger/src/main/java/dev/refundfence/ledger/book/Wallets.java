@@ -21,40 +21,40 @@ public final class Wallets {
      * @throws Busy if the row stayed locked too long; nothing was created
      * @throws CommitUnknownException if the COMMIT was not acknowledged; a retry is safe
      */
-    public Opened open(Opening opening) {
+    public OpenResult open(OpenRequest opening) {
         Optional<Refusal> invalid = Rules.validate(opening);
         if (invalid.isPresent()) {
-            return new Opened.Refused(invalid.get());
+            return new OpenResult.Refused(invalid.get());
         }
         try {
             return transactions.write(sql -> create(sql, opening));
         } catch (DuplicateKeyException exists) {
-            return transactions.read(sql -> compare(new Balances(sql), opening));
+            return transactions.read(sql -> compareWithExisting(new WalletRows(sql), opening));
         }
     }
 
     /** Empty if this scope has no wallet of that name. */
     public Optional<Wallet> find(String scope, String accountId) {
-        return transactions.read(sql -> new Balances(sql).find(scope, accountId));
+        return transactions.read(sql -> new WalletRows(sql).find(scope, accountId));
     }
 
-    private static Opened create(DSLContext sql, Opening opening) {
-        new Balances(sql).insert(opening);
-        return new Opened.Made(new Wallet(opening.accountId(), opening.currency(), opening.balanceMinor()));
+    private static OpenResult create(DSLContext sql, OpenRequest opening) {
+        new WalletRows(sql).insert(opening);
+        return new OpenResult.NewlyOpened(new Wallet(opening.accountId(), opening.currency(), opening.balanceMinor()));
     }
 
-    private static Opened compare(Balances balances, Opening opening) {
+    private static OpenResult compareWithExisting(WalletRows balances, OpenRequest opening) {
         // Wallets are never deleted, so the one that caused the duplicate key exists.
         Wallet existing = balances.find(opening.scope(), opening.accountId()).orElseThrow();
         if (balances.wasOpenedAs(opening)) {
-            return new Opened.AlreadyExists(existing);
+            return new OpenResult.AlreadyExists(existing);
         }
         String difference = existing.currency().equals(opening.currency())
                 ? "with another opening balance"
                 : "in " + existing.currency();
-        return new Opened.Refused(new Refusal(
+        return new OpenResult.Refused(new Refusal(
                 Refusal.Reason.WALLET_CONFLICT,
-                "account_id " + existing.accountId() + " was made " + difference
+                "account_id " + existing.accountId() + " was created " + difference
                         + "; repeat the first request unchanged, or choose another account_id"));
     }
 
@@ -66,18 +66,18 @@ public final class Wallets {
      * @param currency ISO 4217; never changes
      * @param balanceMinor the opening balance in minor units
      */
-    public record Opening(String scope, String accountId, String currency, long balanceMinor) {}
+    public record OpenRequest(String scope, String accountId, String currency, long balanceMinor) {}
 
     /** The result of opening a wallet. */
-    public sealed interface Opened {
+    public sealed interface OpenResult {
 
         /** Created by this request. */
-        record Made(Wallet wallet) implements Opened {}
+        record NewlyOpened(Wallet wallet) implements OpenResult {}
 
         /** Exists with the same currency and opening balance; {@code wallet} has the current balance. */
-        record AlreadyExists(Wallet wallet) implements Opened {}
+        record AlreadyExists(Wallet wallet) implements OpenResult {}
 
         /** The request is invalid, or the wallet exists with another currency or opening balance. */
-        record Refused(Refusal refusal) implements Opened {}
+        record Refused(Refusal refusal) implements OpenResult {}
     }
 }

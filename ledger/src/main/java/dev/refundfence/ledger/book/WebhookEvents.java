@@ -42,11 +42,11 @@ public final class WebhookEvents {
     }
 
     /** One caller's events, for the task that delivers its webhooks. */
-    public EventSource of(String scope) {
+    public EventSource forCaller(String scope) {
         return new ClientEvents(scope);
     }
 
-    /** An event's data, with the field names of {@link Answer}. The balance is left out, because it would be stale on arrival. */
+    /** An event's data, with the field names of {@link EntryResult}. The balance is left out, because it would be stale on arrival. */
     record EventData(
             String txId,
             @Nullable String refTx,
@@ -57,7 +57,7 @@ public final class WebhookEvents {
             Status status) {}
 
     /** Queues the event for this result, if it has one, in the transaction of {@code sql}. */
-    static void enqueue(DSLContext sql, EntryKey key, Answer answer) {
+    static void enqueue(DSLContext sql, EntryKey key, EntryResult answer) {
         eventType(answer)
                 .ifPresent(type -> sql.insertInto(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.ID, UUID.randomUUID().toString())
@@ -73,7 +73,7 @@ public final class WebhookEvents {
         int page;
         do {
             page = transactions.write(sql -> sql.deleteFrom(WEBHOOK_EVENTS)
-                    .where(WEBHOOK_EVENTS.CREATED_AT.lt(in(age.negated())))
+                    .where(WEBHOOK_EVENTS.CREATED_AT.lt(nowPlus(age.negated())))
                     .orderBy(WEBHOOK_EVENTS.CREATED_AT)
                     .limit(PRUNE_PAGE)
                     .execute());
@@ -82,7 +82,7 @@ public final class WebhookEvents {
         return all;
     }
 
-    private static List<DueEvent> due(DSLContext sql, String scope, int atMost) {
+    private static List<DueEvent> lockDueEvents(DSLContext sql, String scope, int atMost) {
         return sql.select(
                         WEBHOOK_EVENTS.ID,
                         WEBHOOK_EVENTS.TYPE,
@@ -100,7 +100,7 @@ public final class WebhookEvents {
                 .fetch(WebhookEvents::read);
     }
 
-    private void finish(Condition which, Field<LocalDateTime> deliveredAt, @Nullable String error) {
+    private void stopRetrying(Condition which, Field<LocalDateTime> deliveredAt, @Nullable String error) {
         transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
                 .set(WEBHOOK_EVENTS.NEXT_TRY_AT, (LocalDateTime) null)
                 .set(WEBHOOK_EVENTS.DELIVERED_AT, deliveredAt)
@@ -117,12 +117,12 @@ public final class WebhookEvents {
                 .and(WEBHOOK_EVENTS.NEXT_TRY_AT.isNotNull());
     }
 
-    private static Field<LocalDateTime> in(Duration delay) {
+    private static Field<LocalDateTime> nowPlus(Duration delay) {
         return DSL.field(
                 "UTC_TIMESTAMP(6) + INTERVAL {0} SECOND", SQLDataType.LOCALDATETIME, DSL.inline(delay.toSeconds()));
     }
 
-    private static EventData data(Answer answer) {
+    private static EventData data(EntryResult answer) {
         return new EventData(
                 answer.txId(),
                 answer.refTx(),
@@ -155,13 +155,13 @@ public final class WebhookEvents {
         @Override
         public List<DueEvent> take(int atMost, Duration hold) {
             return transactions.write(sql -> {
-                List<DueEvent> due = due(sql, scope, atMost);
+                List<DueEvent> due = lockDueEvents(sql, scope, atMost);
                 if (due.isEmpty()) {
                     return due;
                 }
                 sql.update(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.TRIES, WEBHOOK_EVENTS.TRIES.plus(1))
-                        .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(hold))
+                        .set(WEBHOOK_EVENTS.NEXT_TRY_AT, nowPlus(hold))
                         .where(WEBHOOK_EVENTS.ID.in(
                                 due.stream().map(DueEvent::id).toList()))
                         .execute();
@@ -171,13 +171,13 @@ public final class WebhookEvents {
 
         @Override
         public void delivered(DueEvent event) {
-            finish(WEBHOOK_EVENTS.ID.eq(event.id()), NOW, null);
+            stopRetrying(WEBHOOK_EVENTS.ID.eq(event.id()), NOW, null);
         }
 
         @Override
         public void later(DueEvent event, String error, Duration delay) {
             transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
-                    .set(WEBHOOK_EVENTS.NEXT_TRY_AT, in(delay))
+                    .set(WEBHOOK_EVENTS.NEXT_TRY_AT, nowPlus(delay))
                     .set(WEBHOOK_EVENTS.LAST_ERROR, error)
                     .where(isCurrentTry(event))
                     .execute());
@@ -185,7 +185,7 @@ public final class WebhookEvents {
 
         @Override
         public void dead(DueEvent event, String error) {
-            finish(isCurrentTry(event), DSL.inline((LocalDateTime) null), error);
+            stopRetrying(isCurrentTry(event), DSL.inline((LocalDateTime) null), error);
         }
 
         @Override
@@ -197,7 +197,7 @@ public final class WebhookEvents {
     }
 
     /** The type of a result's event, as receivers see it; empty for debits and settlements, whose response is already final. */
-    private static Optional<String> eventType(Answer answer) {
+    private static Optional<String> eventType(EntryResult answer) {
         if (answer.op() != Op.REFUND) {
             return Optional.empty();
         }

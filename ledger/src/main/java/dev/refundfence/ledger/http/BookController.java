@@ -5,9 +5,9 @@ import static dev.refundfence.http.SignedPaths.KEY;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.book.Answer;
+import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Book.Booked;
+import dev.refundfence.ledger.book.Book.BookingResult;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.Execution;
 import dev.refundfence.ledger.book.Order;
@@ -52,7 +52,7 @@ class BookController {
 
     @PostMapping("/debits")
     @Operation(operationId = "debit", summary = "Take money out of a wallet, once for each key")
-    Answer debit(
+    EntryResult debit(
             @RequestAttribute(CLIENT) String client,
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) DebitBody body,
@@ -65,7 +65,7 @@ class BookController {
     @Operation(operationId = "refund", summary = "Give money of a debit back, once for each key")
     @ApiResponse(responseCode = "200", description = "Decided")
     @ApiResponse(responseCode = "202", description = "Pending")
-    Answer refund(
+    EntryResult refund(
             @RequestAttribute(CLIENT) String client,
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) RefundBody body,
@@ -77,7 +77,7 @@ class BookController {
 
     @PostMapping("/settlements")
     @Operation(operationId = "settle", summary = "Make a debit final, so that it cannot be refunded")
-    Answer settlement(
+    EntryResult settlement(
             @RequestAttribute(CLIENT) String client,
             @RequestHeader(KEY) String key,
             @RequestBody(required = true) SettlementBody body,
@@ -90,19 +90,19 @@ class BookController {
         return new Movement(StrictJson.name("account_id", accountId), amountMinor, currency);
     }
 
-    private Answer book(Order order, HttpServletResponse response) {
+    private EntryResult book(Order order, HttpServletResponse response) {
         return switch (book.book(order, executions.apply(order))) {
-            case Booked.Answered answered -> {
-                Answer answer = answered.answer();
+            case BookingResult.Stored answered -> {
+                EntryResult answer = answered.answer();
                 response.setStatus((answer.status() == Status.PENDING ? HttpStatus.ACCEPTED : HttpStatus.OK).value());
                 yield answer;
             }
-            case Booked.InProgress again ->
+            case BookingResult.InProgress again ->
                 throw new ProblemException(
                         Reason.REQUEST_IN_PROGRESS,
                         "another request with Idempotency-Key " + order.key().txId()
                                 + " is being executed; send the same request again to get its result");
-            case Booked.Refused refused -> throw refused.refusal().problem();
+            case BookingResult.Refused refused -> throw refused.refusal().problem();
         };
     }
 }

@@ -5,7 +5,7 @@ import static dev.refundfence.http.SignedPaths.CLIENT;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.ledger.book.Answer;
+import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.EntryKey;
 import io.swagger.v3.oas.annotations.Operation;
@@ -34,7 +34,7 @@ class LookUpController {
 
     @GetMapping("/transactions/{tx}")
     @Operation(operationId = "getTransaction", summary = "Look an entry up by its key")
-    Answer transaction(@RequestAttribute(CLIENT) String client, @PathVariable String tx) {
+    EntryResult transaction(@RequestAttribute(CLIENT) String client, @PathVariable String tx) {
         return book.find(new EntryKey(client, tx)).orElseThrow(() -> notFound("transaction", tx));
     }
 
@@ -46,24 +46,24 @@ class LookUpController {
             @RequestParam(defaultValue = DEFAULT_PAGE) String limit,
             @RequestParam(required = false) @Nullable String cursor) {
         EntryKey debit = new EntryKey(client, tx);
-        int size = size(limit);
+        int size = parseLimit(limit);
         // The extra row shows whether another page follows.
-        List<Answer> found = book.refundsOf(debit, cursor(cursor), size + 1).orElseThrow(() -> notFound("debit", tx));
+        List<EntryResult> found = book.refundsOf(debit, validateCursor(cursor), size + 1).orElseThrow(() -> notFound("debit", tx));
         if (found.size() <= size) {
             return new Page(found, null);
         }
-        List<Answer> items = found.subList(0, size);
+        List<EntryResult> items = found.subList(0, size);
         return new Page(items, items.getLast().txId());
     }
 
-    private static int size(String limit) {
+    private static int parseLimit(String limit) {
         if (!limit.matches("[1-9][0-9]{0,2}") || Integer.parseInt(limit) > MAX_PAGE) {
             throw new ProblemException(RequestProblem.PARAMETER_INVALID, "limit must be from 1 to " + MAX_PAGE);
         }
         return Integer.parseInt(limit);
     }
 
-    private static @Nullable String cursor(@Nullable String cursor) {
+    private static @Nullable String validateCursor(@Nullable String cursor) {
         if (cursor != null && !OperationKey.isValid(cursor)) {
             throw new ProblemException(
                     RequestProblem.PARAMETER_INVALID, "cursor must be a next_cursor of this listing, or be left out");

@@ -8,8 +8,8 @@ import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.book.Wallet;
 import dev.refundfence.ledger.book.Wallets;
-import dev.refundfence.ledger.book.Wallets.Opened;
-import dev.refundfence.ledger.book.Wallets.Opening;
+import dev.refundfence.ledger.book.Wallets.OpenResult;
+import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -35,16 +35,16 @@ class WalletsController {
     record OpeningBody(String accountId, String currency, long balanceMinor) {}
 
     @PostMapping
-    @Operation(operationId = "openWallet", summary = "Make a wallet; safe to repeat")
-    @ApiResponse(responseCode = "200", description = "Was there")
-    @ApiResponse(responseCode = "201", description = "Made")
+    @Operation(operationId = "openWallet", summary = "Create a wallet; safe to repeat")
+    @ApiResponse(responseCode = "200", description = "The wallet already exists")
+    @ApiResponse(responseCode = "201", description = "The wallet was created")
     ResponseEntity<Wallet> open(
             @RequestAttribute(CLIENT) String client, @RequestBody(required = true) OpeningBody body) {
         String account = StrictJson.name("account_id", body.accountId());
-        return switch (wallets.open(new Opening(client, account, body.currency(), body.balanceMinor()))) {
-            case Opened.Made made -> Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
-            case Opened.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
-            case Opened.Refused refused -> throw refused.refusal().problem();
+        return switch (wallets.open(new OpenRequest(client, account, body.currency(), body.balanceMinor()))) {
+            case OpenResult.NewlyOpened made -> Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
+            case OpenResult.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
+            case OpenResult.Refused refused -> throw refused.refusal().problem();
         };
     }
 
@@ -53,6 +53,6 @@ class WalletsController {
     Wallet show(@RequestAttribute(CLIENT) String client, @PathVariable String account) {
         return wallets.find(client, account)
                 .orElseThrow(() -> new ProblemException(
-                        RequestProblem.NOT_FOUND, "account_id " + account + " is no wallet of this client"));
+                        RequestProblem.NOT_FOUND, "account_id " + account + " is not a wallet of this client"));
     }
 }

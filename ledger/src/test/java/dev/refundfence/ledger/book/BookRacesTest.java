@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.Booked;
-import dev.refundfence.ledger.book.Book.Changed;
+import dev.refundfence.ledger.book.Book.BookingResult;
+import dev.refundfence.ledger.book.Book.ChangeResult;
 import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.book.LedgerTransactions.Busy;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -50,9 +50,9 @@ class BookRacesTest {
     @Test
     void second_request_with_the_same_key_waits_for_the_first_commit_and_replays_its_result() throws Exception {
         sessions.holdWallet(shop);
-        CompletableFuture<Booked> first = inBackground(ledger.book(), shop.debit("pay-1", 300));
+        CompletableFuture<BookingResult> first = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
-        CompletableFuture<Booked> second = inBackground(ledger.book(), shop.debit("pay-1", 300));
+        CompletableFuture<BookingResult> second = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(INSERTING, 1);
         sessions.rollBack();
         assertThat(answer(first).replayed()).isFalse();
@@ -63,7 +63,7 @@ class BookRacesTest {
     @Test
     void second_request_executes_if_the_first_one_rolls_back() throws Exception {
         sessions.holdKey(shop.scope(), "pay-1");
-        CompletableFuture<Booked> second = inBackground(ledger.book(), shop.debit("pay-1", 300));
+        CompletableFuture<BookingResult> second = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(INSERTING, 1);
         sessions.rollBack();
         assertThat(answer(second).replayed()).isFalse();
@@ -74,7 +74,7 @@ class BookRacesTest {
     @Test
     void of_two_requests_waiting_for_a_released_key_one_executes_and_the_other_replays() throws Exception {
         sessions.holdKey(shop.scope(), "pay-1");
-        List<CompletableFuture<Booked>> both = Stream.of(1, 2)
+        List<CompletableFuture<BookingResult>> both = Stream.of(1, 2)
                 .map(i -> inBackground(ledger.book(), shop.debit("pay-1", 300)))
                 .toList();
         sessions.awaitSessionsIn(INSERTING, 2);
@@ -89,9 +89,9 @@ class BookRacesTest {
     @Test
     void refund_waits_for_its_uncommitted_debit_and_then_refunds_it() throws Exception {
         sessions.holdWallet(shop);
-        CompletableFuture<Booked> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
+        CompletableFuture<BookingResult> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
-        CompletableFuture<Booked> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 300));
+        CompletableFuture<BookingResult> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 300));
         sessions.awaitSessionsIn(INSERTING, 1);
         sessions.rollBack();
         assertThat(answer(debit).status()).isEqualTo(Status.OK);
@@ -102,9 +102,9 @@ class BookRacesTest {
     @Test
     void debit_waits_for_its_uncommitted_refund_and_is_then_cancelled() throws Exception {
         sessions.holdWallet(shop);
-        CompletableFuture<Booked> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 300));
+        CompletableFuture<BookingResult> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
-        CompletableFuture<Booked> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
+        CompletableFuture<BookingResult> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(INSERTING, 1);
         sessions.rollBack();
         assertThat(answer(refund).refundedMinor()).isZero();
@@ -116,7 +116,7 @@ class BookRacesTest {
     void two_refunds_at_once_take_no_more_than_the_debit() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         sessions.holdDebit(shop, "pay-1");
-        List<CompletableFuture<Booked>> both = Stream.of("refund-1", "refund-2")
+        List<CompletableFuture<BookingResult>> both = Stream.of("refund-1", "refund-2")
                 .map(key -> inBackground(ledger.book(), shop.refund(key, "pay-1", 300)))
                 .toList();
         sessions.awaitSessionsIn(LOCKING_DEBIT, 2);
@@ -130,7 +130,7 @@ class BookRacesTest {
     @Test
     void two_debits_at_once_take_no_more_than_the_wallet_holds() throws Exception {
         sessions.holdWallet(shop);
-        List<CompletableFuture<Booked>> both = Stream.of("pay-1", "pay-2")
+        List<CompletableFuture<BookingResult>> both = Stream.of("pay-1", "pay-2")
                 .map(key -> inBackground(ledger.book(), shop.debit(key, 600)))
                 .toList();
         sessions.awaitSessionsIn(LOCKING_WALLET, 2);
@@ -148,7 +148,7 @@ class BookRacesTest {
             sessions.holdKey(shop.scope(), "ballast-" + i);
         }
         sessions.holdWallet(shop);
-        CompletableFuture<Booked> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
+        CompletableFuture<BookingResult> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
         sessions.holdKey(shop.scope(), "pay-1");
         sessions.awaitSessionsIn(INSERTING, 1);
@@ -172,7 +172,7 @@ class BookRacesTest {
     @Test
     void session_that_is_killed_books_nothing_and_the_same_request_executes_later() throws Exception {
         sessions.holdWallet(shop);
-        CompletableFuture<Booked> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
+        CompletableFuture<BookingResult> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.kill(sessions.awaitSessionsIn(LOCKING_WALLET, 1).getFirst());
         assertThatThrownBy(() -> debit.get(20, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
@@ -186,7 +186,7 @@ class BookRacesTest {
     void key_that_another_request_holds_too_long_is_in_progress_and_tried_no_longer_than_one_lock_wait()
             throws Exception {
         sessions.holdKey(shop.scope(), "pay-1");
-        assertThat(ledger.book().book(shop.debit("pay-1", 300))).isInstanceOf(Booked.InProgress.class);
+        assertThat(ledger.book().book(shop.debit("pay-1", 300))).isInstanceOf(BookingResult.InProgress.class);
         sessions.rollBack();
         assertThat(shop.book(shop.debit("pay-1", 300)).replayed()).isFalse();
     }
@@ -195,8 +195,8 @@ class BookRacesTest {
     void settlement_and_refund_at_once_exclude_each_other() throws Exception {
         shop.book(shop.debit("pay-1", 500));
         sessions.holdDebit(shop, "pay-1");
-        CompletableFuture<Booked> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 500));
-        CompletableFuture<Booked> settlement = inBackground(ledger.book(), shop.settlement("settle-1", "pay-1"));
+        CompletableFuture<BookingResult> refund = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 500));
+        CompletableFuture<BookingResult> settlement = inBackground(ledger.book(), shop.settlement("settle-1", "pay-1"));
         sessions.awaitSessionsIn(LOCKING_DEBIT, 2);
         sessions.rollBack();
         boolean refunded = answer(refund).status() == Status.OK;
@@ -211,13 +211,13 @@ class BookRacesTest {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdWallet(shop);
-        CompletableFuture<Changed> finish = inBackground(() -> shop.finish("refund-1", Ending.OK));
+        CompletableFuture<ChangeResult> finish = inBackground(() -> shop.finish("refund-1", Ending.OK));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
-        CompletableFuture<Booked> replay = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 200));
+        CompletableFuture<BookingResult> replay = inBackground(ledger.book(), shop.refund("refund-1", "pay-1", 200));
         sessions.awaitSessionsIn(INSERTING, 1);
         assertThat(shop.lookUp("refund-1").status()).isEqualTo(Status.PENDING);
         sessions.rollBack();
-        assertThat(result(finish)).isInstanceOf(Changed.Made.class);
+        assertThat(result(finish)).isInstanceOf(ChangeResult.Applied.class);
         assertThat(answer(replay).status()).isEqualTo(Status.OK);
         assertThat(answer(replay).replayed()).isTrue();
         assertThat(shop.balance()).isEqualTo(700);
@@ -228,13 +228,13 @@ class BookRacesTest {
         shop.book(shop.debit("pay-1", 500));
         shop.bookPending("refund-1", "pay-1", 200);
         sessions.holdDebit(shop, "refund-1");
-        List<CompletableFuture<Changed>> both = Stream.of(Ending.OK, Ending.FAILED)
+        List<CompletableFuture<ChangeResult>> both = Stream.of(Ending.OK, Ending.FAILED)
                 .map(ending -> inBackground(() -> shop.finish("refund-1", ending)))
                 .toList();
         sessions.awaitSessionsIn(LOCKING_DEBIT, 2);
         sessions.rollBack();
         assertThat(Stream.of(result(both.getFirst()), result(both.getLast()))
-                        .filter(changed -> changed instanceof Changed.Made))
+                        .filter(changed -> changed instanceof ChangeResult.Applied))
                 .hasSize(1);
         assertThat(shop.balance()).isEqualTo(shop.lookUp("refund-1").status() == Status.OK ? 700 : 500);
         shop.assertConsistent();

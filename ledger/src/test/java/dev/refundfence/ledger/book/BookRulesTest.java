@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
-import dev.refundfence.ledger.book.Wallets.Opened;
-import dev.refundfence.ledger.book.Wallets.Opening;
+import dev.refundfence.ledger.book.Wallets.OpenResult;
+import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,9 +26,9 @@ class BookRulesTest {
     @Test
     void debit_moves_the_balance_once_and_is_replayed() {
         Shop shop = shop(1000);
-        Answer first = shop.book(shop.debit("pay-1", 300));
+        EntryResult first = shop.book(shop.debit("pay-1", 300));
         assertThat(first)
-                .isEqualTo(new Answer(Op.DEBIT, Status.OK, "pay-1", null, Shop.WALLET, 300, "TWD", 700, 0, false));
+                .isEqualTo(new EntryResult(Op.DEBIT, Status.OK, "pay-1", null, Shop.WALLET, 300, "TWD", 700, 0, false));
         assertThat(shop.book(shop.debit("pay-1", 300))).isEqualTo(first.asReplay());
         assertThat(shop.balance()).isEqualTo(700);
     }
@@ -37,7 +37,7 @@ class BookRulesTest {
     void refused_debit_is_replayed_whatever_the_balance_is_by_then() {
         Shop shop = shop(500);
         shop.book(shop.debit("pay-1", 500));
-        Answer refused = shop.book(shop.debit("pay-2", 100));
+        EntryResult refused = shop.book(shop.debit("pay-2", 100));
         shop.book(shop.refund("refund-1", "pay-1", 500));
         assertThat(refused.status()).isEqualTo(Status.INSUFFICIENT_FUNDS);
         assertThat(shop.book(shop.debit("pay-2", 100))).isEqualTo(refused.asReplay());
@@ -116,7 +116,7 @@ class BookRulesTest {
         shop.book(shop.debit("pay-1", 500));
         shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(shop.book(shop.refund("refund-2", "pay-1", 100)))
-                .isEqualTo(new Answer(
+                .isEqualTo(new EntryResult(
                         Op.REFUND, Status.OK, "refund-2", "pay-1", Shop.WALLET, 100, "TWD", 900, 100, false));
     }
 
@@ -124,7 +124,7 @@ class BookRulesTest {
     void refused_refund_is_stored_and_replayed() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 500));
-        Answer refused = shop.book(shop.refund("refund-1", "pay-1", 501));
+        EntryResult refused = shop.book(shop.refund("refund-1", "pay-1", 501));
         assertThat(refused.refundedMinor()).isZero();
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 501))).isEqualTo(refused.asReplay());
         assertThat(shop.refusal(shop.refund("refund-1", "pay-1", 500))).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT);
@@ -142,12 +142,12 @@ class BookRulesTest {
     void refund_before_its_debit_cancels_it_whatever_the_debit_says() {
         Shop shop = shop(1000);
         shop.open("other", "USD", 1000);
-        Answer refund = shop.book(shop.refund("refund-1", "pay-1", 300));
+        EntryResult refund = shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(refund.status()).isEqualTo(Status.OK);
         assertThat(refund.refundedMinor()).isZero();
-        Answer late = shop.book(shop.debit("pay-1", 300));
+        EntryResult late = shop.book(shop.debit("pay-1", 300));
         assertThat(late)
-                .isEqualTo(new Answer(Op.DEBIT, Status.CANCELLED, "pay-1", null, Shop.WALLET, 0, "TWD", 1000, 0, true));
+                .isEqualTo(new EntryResult(Op.DEBIT, Status.CANCELLED, "pay-1", null, Shop.WALLET, 0, "TWD", 1000, 0, true));
         assertThat(shop.status(new Order.Debit(shop.key("pay-1"), new Movement("other", 7, "USD"))))
                 .isEqualTo(Status.CANCELLED);
         assertThat(shop.balance()).isEqualTo(1000);
@@ -156,7 +156,7 @@ class BookRulesTest {
     @Test
     void second_refund_of_a_cancelled_debit_has_nothing_to_refund() {
         Shop shop = shop(1000);
-        Answer first = shop.book(shop.refund("refund-1", "pay-1", 300));
+        EntryResult first = shop.book(shop.refund("refund-1", "pay-1", 300));
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 300))).isEqualTo(Status.NOTHING_TO_REFUND);
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 300))).isEqualTo(first.asReplay());
     }
@@ -201,8 +201,8 @@ class BookRulesTest {
     @Test
     void look_up_returns_the_stored_result_with_the_current_refunded_amount() {
         Shop shop = shop(1000);
-        Answer debit = shop.book(shop.debit("pay-1", 500));
-        Answer refund = shop.book(shop.refund("refund-1", "pay-1", 200));
+        EntryResult debit = shop.book(shop.debit("pay-1", 500));
+        EntryResult refund = shop.book(shop.refund("refund-1", "pay-1", 200));
         assertThat(ledger.book().find(shop.key("pay-1")))
                 .contains(debit.asReplay().withRefunded(200));
         assertThat(ledger.book().find(shop.key("refund-1"))).contains(refund.asReplay());
@@ -226,10 +226,10 @@ class BookRulesTest {
                 .mapToObj(i ->
                         i % 3 == 2 ? shop.refund("refund-" + i, "pay-" + (i - 1), 90) : shop.debit("pay-" + i, 100 + i))
                 .toList();
-        List<Answer> first = batch.stream().map(shop::book).toList();
+        List<EntryResult> first = batch.stream().map(shop::book).toList();
         long balance = shop.balance();
         assertThat(batch.stream().map(shop::book))
-                .containsExactlyElementsOf(first.stream().map(Answer::asReplay).toList());
+                .containsExactlyElementsOf(first.stream().map(EntryResult::asReplay).toList());
         assertThat(shop.balance()).isEqualTo(balance);
         assertThat(ledger.audit().differences())
                 .noneMatch(found -> found.identity().startsWith(shop.scope() + "/"));
@@ -239,23 +239,23 @@ class BookRulesTest {
     void wallet_is_opened_once_and_a_different_opening_is_refused() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
-        assertThat(open(shop, "TWD", 1000)).isEqualTo(new Opened.AlreadyExists(new Wallet(Shop.WALLET, "TWD", 700)));
+        assertThat(open(shop, "TWD", 1000)).isEqualTo(new OpenResult.AlreadyExists(new Wallet(Shop.WALLET, "TWD", 700)));
         assertThat(open(shop, "USD", 1000))
                 .hasFieldOrPropertyWithValue("refusal.reason", Refusal.Reason.WALLET_CONFLICT);
         assertThat(open(shop, "TWD", 700))
                 .hasFieldOrPropertyWithValue("refusal.reason", Refusal.Reason.WALLET_CONFLICT);
-        assertThat(open(shop, "ABC", 1000)).isInstanceOf(Opened.Refused.class);
-        assertThat(open(shop, "TWD", -1)).isInstanceOf(Opened.Refused.class);
+        assertThat(open(shop, "ABC", 1000)).isInstanceOf(OpenResult.Refused.class);
+        assertThat(open(shop, "TWD", -1)).isInstanceOf(OpenResult.Refused.class);
         assertThat(shop.balance()).isEqualTo(700);
     }
 
-    private Opened open(Shop shop, String currency, long balance) {
-        return ledger.wallets().open(new Opening(shop.scope(), Shop.WALLET, currency, balance));
+    private OpenResult open(Shop shop, String currency, long balance) {
+        return ledger.wallets().open(new OpenRequest(shop.scope(), Shop.WALLET, currency, balance));
     }
 
     private List<String> page(Shop shop, String after, int limit) {
         return ledger.book().refundsOf(shop.key("pay-1"), after, limit).orElseThrow().stream()
-                .map(Answer::txId)
+                .map(EntryResult::txId)
                 .toList();
     }
 

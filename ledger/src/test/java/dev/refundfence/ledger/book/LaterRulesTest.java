@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.Changed;
-import dev.refundfence.ledger.book.Book.Changed.Why;
+import dev.refundfence.ledger.book.Book.ChangeResult;
+import dev.refundfence.ledger.book.Book.ChangeResult.NotAppliedReason;
 import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.book.RefundChange.Transition;
 import dev.refundfence.ledger.book.Refusal.Reason;
@@ -36,22 +36,22 @@ class LaterRulesTest {
         return shop;
     }
 
-    private static Why whyNot(Changed changed) {
-        assertThat(changed).isInstanceOf(Changed.NotMade.class);
-        return ((Changed.NotMade) changed).why();
+    private static NotAppliedReason whyNot(ChangeResult changed) {
+        assertThat(changed).isInstanceOf(ChangeResult.NotApplied.class);
+        return ((ChangeResult.NotApplied) changed).why();
     }
 
-    private static Answer made(Changed changed) {
-        assertThat(changed).isInstanceOf(Changed.Made.class);
-        return ((Changed.Made) changed).answer();
+    private static EntryResult made(ChangeResult changed) {
+        assertThat(changed).isInstanceOf(ChangeResult.Applied.class);
+        return ((ChangeResult.Applied) changed).answer();
     }
 
     @Test
     void settlement_moves_nothing_and_is_replayed() {
         Shop shop = shop();
-        Answer first = shop.book(shop.settlement("settle-1", "pay-1"));
+        EntryResult first = shop.book(shop.settlement("settle-1", "pay-1"));
         assertThat(first)
-                .isEqualTo(new Answer(
+                .isEqualTo(new EntryResult(
                         Op.SETTLEMENT, Status.OK, "settle-1", "pay-1", Shop.WALLET, 500, "TWD", 500, 0, false));
         assertThat(shop.book(shop.settlement("settle-1", "pay-1"))).isEqualTo(first.asReplay());
         assertThat(shop.lookUp("settle-1")).isEqualTo(first.asReplay());
@@ -63,7 +63,7 @@ class LaterRulesTest {
     void settled_debit_answers_a_refund_already_settled_and_that_is_replayed() {
         Shop shop = shop();
         shop.book(shop.settlement("settle-1", "pay-1"));
-        Answer refused = shop.book(shop.refund("refund-1", "pay-1", 100));
+        EntryResult refused = shop.book(shop.refund("refund-1", "pay-1", 100));
         assertThat(refused.status()).isEqualTo(Status.ALREADY_SETTLED);
         assertThat(refused.refundedMinor()).isZero();
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 100))).isEqualTo(refused.asReplay());
@@ -74,7 +74,7 @@ class LaterRulesTest {
     void debit_that_was_refunded_at_all_answers_a_settlement_already_refunded_and_that_is_replayed() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 1));
-        Answer refused = shop.book(shop.settlement("settle-1", "pay-1"));
+        EntryResult refused = shop.book(shop.settlement("settle-1", "pay-1"));
         assertThat(refused.status()).isEqualTo(Status.ALREADY_REFUNDED);
         shop.returnRefund("refund-1");
         assertThat(shop.book(shop.settlement("settle-1", "pay-1"))).isEqualTo(refused.asReplay());
@@ -95,7 +95,7 @@ class LaterRulesTest {
         shop.book(shop.debit("pay-2", 5000));
         shop.book(shop.refund("refund-3", "pay-3", 100));
         assertThat(shop.status(shop.settlement("settle-2", "pay-2"))).isEqualTo(Status.NOTHING_TO_SETTLE);
-        Answer ofCancelled = shop.book(shop.settlement("settle-3", "pay-3"));
+        EntryResult ofCancelled = shop.book(shop.settlement("settle-3", "pay-3"));
         assertThat(ofCancelled.status()).isEqualTo(Status.NOTHING_TO_SETTLE);
         assertThat(ofCancelled.amountMinor()).isZero();
         shop.assertConsistent();
@@ -129,9 +129,9 @@ class LaterRulesTest {
     @Test
     void pending_refund_moves_no_balance_and_never_replays_as_success() {
         Shop shop = shop();
-        Answer first = shop.bookPending("refund-1", "pay-1", 200);
+        EntryResult first = shop.bookPending("refund-1", "pay-1", 200);
         assertThat(first)
-                .isEqualTo(new Answer(
+                .isEqualTo(new EntryResult(
                         Op.REFUND, Status.PENDING, "refund-1", "pay-1", Shop.WALLET, 200, "TWD", 500, 0, false));
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 200))).isEqualTo(first.asReplay());
         assertThat(shop.lookUp("refund-1")).isEqualTo(first.asReplay());
@@ -154,12 +154,12 @@ class LaterRulesTest {
     @Test
     void pending_refund_that_ends_ok_moves_the_balance_once_and_replays_as_success_from_then_on() {
         Shop shop = shopWithPending(200);
-        Answer ended = made(shop.finish("refund-1", Ending.OK));
+        EntryResult ended = made(shop.finish("refund-1", Ending.OK));
         assertThat(ended.status()).isEqualTo(Status.OK);
         assertThat(ended.refundedMinor()).isEqualTo(200);
         assertThat(ended.balanceMinor()).isEqualTo(700);
-        assertThat(whyNot(shop.finish("refund-1", Ending.OK))).isEqualTo(Why.STATUS);
-        assertThat(whyNot(shop.finish("refund-1", Ending.FAILED))).isEqualTo(Why.STATUS);
+        assertThat(whyNot(shop.finish("refund-1", Ending.OK))).isEqualTo(NotAppliedReason.STATUS);
+        assertThat(whyNot(shop.finish("refund-1", Ending.FAILED))).isEqualTo(NotAppliedReason.STATUS);
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 200))).isEqualTo(ended.asReplay());
         assertThat(shop.lookUp("pay-1").refundedMinor()).isEqualTo(200);
         assertThat(shop.balance()).isEqualTo(700);
@@ -169,7 +169,7 @@ class LaterRulesTest {
     @Test
     void pending_refund_that_fails_moves_nothing_and_releases_its_amount() {
         Shop shop = shopWithPending(500);
-        Answer ended = made(shop.finish("refund-1", Ending.FAILED));
+        EntryResult ended = made(shop.finish("refund-1", Ending.FAILED));
         assertThat(ended.status()).isEqualTo(Status.FAILED);
         assertThat(ended.refundedMinor()).isZero();
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 500))).isEqualTo(ended.asReplay());
@@ -182,7 +182,7 @@ class LaterRulesTest {
     void what_moves_no_money_is_never_pending() {
         Shop shop = shop();
         assertThat(shop.bookPending("refund-1", "pay-1", 501).status()).isEqualTo(Status.EXCEEDS_REFUNDABLE);
-        Answer tombstone = shop.bookPending("refund-2", "pay-2", 100);
+        EntryResult tombstone = shop.bookPending("refund-2", "pay-2", 100);
         assertThat(tombstone.status()).isEqualTo(Status.OK);
         assertThat(shop.status(shop.debit("pay-2", 100))).isEqualTo(Status.CANCELLED);
         assertThat(Shop.answer(ledger.book().book(shop.debit("pay-3", 100), Execution.PENDING))
@@ -194,12 +194,12 @@ class LaterRulesTest {
     @EnumSource(Ending.class)
     void refund_that_is_not_pending_is_not_ended(Ending ending) {
         Shop shop = shop();
-        Answer booked = shop.book(shop.refund("refund-1", "pay-1", 100));
+        EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 100));
         shop.book(shop.refund("refund-2", "pay-1", 500));
-        assertThat(shop.finish("refund-1", ending)).isEqualTo(new Changed.NotMade(booked.asReplay(), Why.STATUS));
-        assertThat(whyNot(shop.finish("refund-2", ending))).isEqualTo(Why.STATUS);
-        assertThat(shop.finish("pay-1", ending)).isInstanceOf(Changed.NoSuchRefund.class);
-        assertThat(shop.finish("nothing", ending)).isInstanceOf(Changed.NoSuchRefund.class);
+        assertThat(shop.finish("refund-1", ending)).isEqualTo(new ChangeResult.NotApplied(booked.asReplay(), NotAppliedReason.STATUS));
+        assertThat(whyNot(shop.finish("refund-2", ending))).isEqualTo(NotAppliedReason.STATUS);
+        assertThat(shop.finish("pay-1", ending)).isInstanceOf(ChangeResult.NoSuchRefund.class);
+        assertThat(shop.finish("nothing", ending)).isInstanceOf(ChangeResult.NoSuchRefund.class);
         assertThat(shop.balance()).isEqualTo(600);
     }
 
@@ -207,26 +207,26 @@ class LaterRulesTest {
     void returned_refund_takes_its_money_back_once_and_the_debit_can_be_refunded_again() {
         Shop shop = shop();
         shop.book(shop.refund("refund-1", "pay-1", 500));
-        Answer returned = made(shop.returnRefund("refund-1"));
+        EntryResult returned = made(shop.returnRefund("refund-1"));
         assertThat(returned.status()).isEqualTo(Status.RETURNED);
         assertThat(returned.balanceMinor()).isEqualTo(500);
         assertThat(returned.refundedMinor()).isZero();
-        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(Why.STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.STATUS);
         assertThat(shop.book(shop.refund("refund-1", "pay-1", 500))).isEqualTo(returned.asReplay());
         assertThat(shop.lookUp("pay-1").refundedMinor()).isZero();
         assertThat(shop.balance()).isEqualTo(500);
         assertThat(shop.status(shop.refund("refund-2", "pay-1", 500))).isEqualTo(Status.OK);
-        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(Why.STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.STATUS);
         shop.assertConsistent();
     }
 
     @Test
     void refund_is_not_returned_from_a_wallet_that_holds_less() {
         Shop shop = shop();
-        Answer booked = shop.book(shop.refund("refund-1", "pay-1", 500));
+        EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 500));
         shop.book(shop.debit("pay-2", 501));
         assertThat(shop.returnRefund("refund-1"))
-                .isEqualTo(new Changed.NotMade(booked.asReplay(), Why.WALLET_HOLDS_LESS));
+                .isEqualTo(new ChangeResult.NotApplied(booked.asReplay(), NotAppliedReason.WALLET_HOLDS_LESS));
         assertThat(shop.balance()).isEqualTo(499);
         shop.assertConsistent();
     }
@@ -235,9 +235,9 @@ class LaterRulesTest {
     void refund_that_moved_nothing_is_not_returned() {
         Shop shop = shopWithPending(100);
         shop.book(shop.refund("refund-2", "pay-2", 100));
-        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(Why.STATUS);
-        assertThat(whyNot(shop.returnRefund("refund-2"))).isEqualTo(Why.NOTHING_MOVED);
-        assertThat(shop.returnRefund("pay-1")).isInstanceOf(Changed.NoSuchRefund.class);
+        assertThat(whyNot(shop.returnRefund("refund-1"))).isEqualTo(NotAppliedReason.STATUS);
+        assertThat(whyNot(shop.returnRefund("refund-2"))).isEqualTo(NotAppliedReason.NOTHING_MOVED);
+        assertThat(shop.returnRefund("pay-1")).isInstanceOf(ChangeResult.NoSuchRefund.class);
         assertThat(shop.balance()).isEqualTo(500);
     }
 
@@ -251,7 +251,7 @@ class LaterRulesTest {
         StoredEntry debit = stored(shop, "pay-1");
         shop.finish("refund-1", Ending.FAILED);
         shop.returnRefund("refund-2");
-        Answer answer = refund.replay().changed(transition.to, 0, 0);
+        EntryResult answer = refund.replay().withStatus(transition.to, 0, 0);
         assertChangesNoRow(entries -> entries.change(refund, transition.cause, answer));
         assertChangesNoRow(
                 entries -> entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), 200)));
@@ -264,18 +264,18 @@ class LaterRulesTest {
         StoredEntry debit = stored(shop, "pay-1");
         shop.book(shop.settlement("settle-1", "pay-1"));
         assertChangesNoRow(entries ->
-                entries.updateTotals(debit, Cause.REFUND, debit.totals().refunded(1)));
+                entries.updateTotals(debit, Cause.REFUND, debit.totals().plusRefunded(1)));
     }
 
     private StoredEntry stored(Shop shop, String txId) {
         return ledger.transactions()
-                .read(sql -> new Entries(sql).find(shop.key(txId)))
+                .read(sql -> new EntryRows(sql).find(shop.key(txId)))
                 .orElseThrow();
     }
 
-    private void assertChangesNoRow(Consumer<Entries> write) {
+    private void assertChangesNoRow(Consumer<EntryRows> write) {
         assertThatThrownBy(() -> ledger.transactions().read(sql -> {
-                    write.accept(new Entries(sql));
+                    write.accept(new EntryRows(sql));
                     return true;
                 }))
                 .isInstanceOf(IllegalStateException.class)

@@ -58,7 +58,7 @@ class PairRacesTest {
     }
 
     /** Both results and the final state. Equal for two shops with the same history. */
-    record Outcome(Object first, Object second, long balance, List<Optional<Answer>> entries) {}
+    record Outcome(Object first, Object second, long balance, List<Optional<EntryResult>> entries) {}
 
     static Stream<Arguments> pairs() {
         return Stream.of(Operation.values())
@@ -119,7 +119,7 @@ class PairRacesTest {
     }
 
     private static Outcome outcome(Shop shop, Object first, Object second) {
-        List<Optional<Answer>> entries = Stream.of(
+        List<Optional<EntryResult>> entries = Stream.of(
                         "pay-1",
                         "pay-2.1",
                         "pay-2.2",

@@ -26,13 +26,13 @@ class RulesTest {
         "CANCELLED,          0,   0,   1,   NOTHING_TO_REFUND"
     })
     void refund_fits_what_its_debit_took(Status debit, long took, long refunded, long asked, Status answer) {
-        assertThat(Rules.refund(debit(debit, took, refunded), asked)).isEqualTo(answer);
+        assertThat(Rules.refundStatus(debit(debit, took, refunded), asked)).isEqualTo(answer);
     }
 
     @ParameterizedTest
     @CsvSource({"500, 500, OK", "499, 500, INSUFFICIENT_FUNDS", "0, 1, INSUFFICIENT_FUNDS"})
     void debit_takes_no_more_than_the_wallet_holds(long balance, long asked, Status answer) {
-        assertThat(Rules.debit(balance, asked)).isEqualTo(answer);
+        assertThat(Rules.debitStatus(balance, asked)).isEqualTo(answer);
     }
 
     @ParameterizedTest
@@ -63,7 +63,7 @@ class RulesTest {
     void hash_does_not_depend_on_the_key() {
         Movement movement = new Movement("w", 1, "TWD");
         assertThat(new Order.Debit(KEY, movement).hash())
-                .isEqualTo(new Order.Debit(KEY.other("pay-2"), movement).hash())
+                .isEqualTo(new Order.Debit(KEY.withTxId("pay-2"), movement).hash())
                 .matches("[0-9a-f]{64}");
     }
 

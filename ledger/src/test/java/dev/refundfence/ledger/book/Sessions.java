@@ -3,7 +3,7 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.Booked;
+import dev.refundfence.ledger.book.Book.BookingResult;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -57,7 +57,7 @@ public final class Sessions implements AutoCloseable {
         holder.rollback();
     }
 
-    static CompletableFuture<Booked> inBackground(Book book, Order order) {
+    static CompletableFuture<BookingResult> inBackground(Book book, Order order) {
         return inBackground(() -> book.book(order));
     }
 
@@ -69,7 +69,7 @@ public final class Sessions implements AutoCloseable {
         return work.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    static Answer answer(CompletableFuture<Booked> booked) throws Exception {
+    static EntryResult answer(CompletableFuture<BookingResult> booked) throws Exception {
         return Shop.answer(result(booked));
     }
 

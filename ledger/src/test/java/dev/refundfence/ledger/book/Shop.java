@@ -3,13 +3,13 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Book.Booked;
-import dev.refundfence.ledger.book.Book.Changed;
+import dev.refundfence.ledger.book.Book.BookingResult;
+import dev.refundfence.ledger.book.Book.ChangeResult;
 import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.book.Order.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
-import dev.refundfence.ledger.book.Wallets.Opened;
-import dev.refundfence.ledger.book.Wallets.Opening;
+import dev.refundfence.ledger.book.Wallets.OpenResult;
+import dev.refundfence.ledger.book.Wallets.OpenRequest;
 
 /** One client of a ledger, with shortcuts for tests. The currency is TWD unless stated. */
 record Shop(TestLedger ledger, String scope) {
@@ -24,8 +24,8 @@ record Shop(TestLedger ledger, String scope) {
     }
 
     void open(String account, String currency, long balanceMinor) {
-        assertThat(ledger.wallets().open(new Opening(scope, account, currency, balanceMinor)))
-                .isInstanceOf(Opened.Made.class);
+        assertThat(ledger.wallets().open(new OpenRequest(scope, account, currency, balanceMinor)))
+                .isInstanceOf(OpenResult.NewlyOpened.class);
     }
 
     EntryKey key(String txId) {
@@ -45,29 +45,29 @@ record Shop(TestLedger ledger, String scope) {
     }
 
     /** Books a pending refund. */
-    Answer bookPending(String txId, String refTx, long amount) {
+    EntryResult bookPending(String txId, String refTx, long amount) {
         return answer(ledger.book().book(refund(txId, refTx, amount), Execution.PENDING));
     }
 
-    Changed finish(String txId, Ending ending) {
+    ChangeResult finish(String txId, Ending ending) {
         return ledger.book().finish(key(txId), ending);
     }
 
-    Changed returnRefund(String txId) {
+    ChangeResult returnRefund(String txId) {
         return ledger.book().returnRefund(key(txId));
     }
 
-    Answer lookUp(String txId) {
+    EntryResult lookUp(String txId) {
         return ledger.book().find(key(txId)).orElseThrow();
     }
 
-    Answer book(Order order) {
+    EntryResult book(Order order) {
         return answer(ledger.book().book(order));
     }
 
-    static Answer answer(Booked booked) {
-        assertThat(booked).isInstanceOf(Booked.Answered.class);
-        return ((Booked.Answered) booked).answer();
+    static EntryResult answer(BookingResult booked) {
+        assertThat(booked).isInstanceOf(BookingResult.Stored.class);
+        return ((BookingResult.Stored) booked).answer();
     }
 
     Status status(Order order) {
@@ -75,9 +75,9 @@ record Shop(TestLedger ledger, String scope) {
     }
 
     Reason refusal(Order order) {
-        Booked booked = ledger.book().book(order);
-        assertThat(booked).isInstanceOf(Booked.Refused.class);
-        return ((Booked.Refused) booked).refusal().reason();
+        BookingResult booked = ledger.book().book(order);
+        assertThat(booked).isInstanceOf(BookingResult.Refused.class);
+        return ((BookingResult.Refused) booked).refusal().reason();
     }
 
     /** Asserts that the audit finds no difference in this scope. */

@@ -155,6 +155,6 @@ class TransitionsTakenTest {
     }
 
     private Optional<StoredEntry> stored(String txId) {
-        return ledger.transactions().read(sql -> new Entries(sql).find(shop.key(txId)));
+        return ledger.transactions().read(sql -> new EntryRows(sql).find(shop.key(txId)));
     }
 }

@@ -67,7 +67,7 @@ class ApiDocumentTest {
 
     @Test
     void fields_are_described_as_they_are_written() {
-        JsonNode schema = document.at("/components/schemas/Answer");
+        JsonNode schema = document.at("/components/schemas/EntryResult");
         assertThat(schema.path("properties").propertyNames()).contains("refunded_minor", "ref_tx");
         assertThat(schema.path("required").values())
                 .extracting(JsonNode::asString)

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.http.Caller;
 import dev.refundfence.ledger.http.Caller.Reply;
-import dev.refundfence.services.Child;
-import dev.refundfence.services.DatabasePlace;
+import dev.refundfence.services.ChildProcess;
+import dev.refundfence.services.DatabaseOptions;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.Progress;
 import java.io.UncheckedIOException;
@@ -40,11 +40,11 @@ class KilledTest {
 
     private static DatabaseServer database;
     private static LedgerProgram program;
-    private static Child ledger;
+    private static ChildProcess ledger;
 
     @BeforeAll
     static void start() {
-        database = DatabaseServer.start(Progress.to(System.out), DatabasePlace.durable(folder.resolve("database")));
+        database = DatabaseServer.start(Progress.to(System.out), DatabaseOptions.durable(folder.resolve("database")));
         program = new LedgerProgram(database.createSchema("ledger"), folder);
         ledger = program.serve(CLIENTS);
     }

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.load;
 import dev.refundfence.ledger.Addressed;
 import dev.refundfence.ledger.LedgerApplication;
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.services.Child;
+import dev.refundfence.services.ChildProcess;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.SchemaAccess;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class LedgerProgram implements Addressed {
     }
 
     /** Serves these clients; it is not ready yet when this returns. */
-    Child serve(String... clients) {
+    ChildProcess serve(String... clients) {
         List<String> arguments = new ArrayList<>(List.of("--server.port=" + port, "--management.server.port=-1"));
         for (String client : clients) {
             arguments.add("--ledger.clients." + client + ".secrets=" + TestLedger.SECRET);
@@ -40,12 +40,12 @@ final class LedgerProgram implements Addressed {
 
     /** Its exit status and what it printed last. */
     String verify() throws IOException {
-        Child verify = start("verify", List.of("verify"));
+        ChildProcess verify = start("verify", List.of("verify"));
         int status = verify.await(TIMEOUT);
         return Files.readAllLines(log("verify")).getLast() + ", exit " + status;
     }
 
-    private Child start(String name, List<String> arguments) {
+    private ChildProcess start(String name, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(
                 ProcessHandle.current().info().command().orElse("java"),
                 "-Xmx512m",
@@ -59,7 +59,7 @@ final class LedgerProgram implements Addressed {
                 "LEDGER_DB_URL", schema.url(),
                 "LEDGER_DB_USER", schema.migrationUser(),
                 "LEDGER_DB_PASSWORD", schema.migrationPassword());
-        return Child.start(new Child.Command("ledger", command, environment, log(name)), Duration.ofSeconds(30));
+        return ChildProcess.start(new ChildProcess.Command("ledger", command, environment, log(name)), Duration.ofSeconds(30));
     }
 
     private Path log(String name) {

@@ -51,7 +51,7 @@ class RelayRulesTest {
     }
 
     private Relay relay(WebhookSender by) {
-        return new Relay(caller.scope(), receiver.webhook(), ledger.events().of(caller.scope()), by);
+        return new Relay(caller.scope(), receiver.webhook(), ledger.events().forCaller(caller.scope()), by);
     }
 
     private void round() {
@@ -230,11 +230,11 @@ class RelayRulesTest {
         DueEvent late = take().getFirst();
         rows.makeDue();
         DueEvent second = take().getFirst();
-        ledger.events().of(caller.scope()).later(late, "late", Duration.ZERO);
-        ledger.events().of(caller.scope()).dead(late, "late");
+        ledger.events().forCaller(caller.scope()).later(late, "late", Duration.ZERO);
+        ledger.events().forCaller(caller.scope()).dead(late, "late");
         assertThat(rows.states()).containsExactly("put off 2 -");
-        ledger.events().of(caller.scope()).delivered(late);
-        ledger.events().of(caller.scope()).later(second, "late", Duration.ZERO);
+        ledger.events().forCaller(caller.scope()).delivered(late);
+        ledger.events().forCaller(caller.scope()).later(second, "late", Duration.ZERO);
         assertThat(rows.states()).containsExactly("delivered 2 -");
     }
 
@@ -269,7 +269,7 @@ class RelayRulesTest {
     }
 
     private List<DueEvent> take() {
-        return ledger.events().of(caller.scope()).take(1, Relay.HOLD);
+        return ledger.events().forCaller(caller.scope()).take(1, Relay.HOLD);
     }
 
     private static CompletableFuture<Boolean> inBackground(Relay relay) {

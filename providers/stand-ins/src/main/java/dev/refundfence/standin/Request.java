@@ -30,7 +30,7 @@ public record Request(String method, String path, Map<String, String> query, Map
         return new Request(
                 exchange.getRequestMethod(),
                 exchange.getRequestURI().getPath(),
-                form(exchange.getRequestURI().getRawQuery()),
+                parseForm(exchange.getRequestURI().getRawQuery()),
                 headers,
                 new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
     }
@@ -44,7 +44,7 @@ public record Request(String method, String path, Map<String, String> query, Map
      * A segment of the path, counted from 1; empty if there is none. Segment 2 of {@code /v1/refunds} is
      * {@code refunds}.
      */
-    String part(int index) {
+    String pathSegment(int index) {
         String[] parts = path.split("/", -1);
         return index < parts.length ? parts[index] : "";
     }
@@ -61,7 +61,7 @@ public record Request(String method, String path, Map<String, String> query, Map
         }
     }
 
-    static Map<String, String> form(@Nullable String text) {
+    static Map<String, String> parseForm(@Nullable String text) {
         return Stream.of(text == null ? new String[0] : text.split("&"))
                 .map(field -> field.split("=", 2))
                 .collect(Collectors.toMap(

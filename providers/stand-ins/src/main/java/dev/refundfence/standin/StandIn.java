@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
  * and idempotency keys, sends signed webhooks, and injects faults when a test asks for them. A test against it checks
  * our reading of that documentation, not the real provider. Thread-safe.
  */
-public abstract class StandIn extends Records implements AutoCloseable {
+public abstract class StandIn extends ProviderRecords implements AutoCloseable {
 
     /** The faked providers that accept idempotency keys. The others are {@link StandInWithoutKeys#PROVIDERS}. */
-    public static final List<String> NAMES = List.of("stripe", "adyen", "paypal", "mollie");
+    public static final List<String> PROVIDERS_WITH_KEYS = List.of("stripe", "adyen", "paypal", "mollie");
 
     /** What goes wrong with one request for a refund. */
     public enum Fault {
@@ -68,7 +68,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
     }
 
     /** The errors that every provider has, each in its own form. */
-    enum Refusal {
+    enum CommonError {
         UNAUTHENTICATED,
         RATE_LIMITED,
         KEY_IN_USE,
@@ -82,29 +82,29 @@ public abstract class StandIn extends Records implements AutoCloseable {
      */
     record Order(String payment, String key, long amount, String currency, Map<String, String> references) {}
 
-    private record Stored(Order order, Reply reply, Instant until) {}
+    private record StoredReply(Order order, Reply reply, Instant until) {}
 
-    private static final Duration BETWEEN_DELIVERIES = Duration.ofSeconds(1);
+    private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(1);
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Duration keyLife;
-    private final Map<String, Stored> keys = new HashMap<>();
+    private final Map<String, StoredReply> keys = new HashMap<>();
     private final Map<String, Deque<Fault>> faults = new HashMap<>();
-    private final Map<String, String> firstStatus = new HashMap<>();
-    private final Map<String, Integer> hidden = new HashMap<>();
+    private final Map<String, String> initialStatuses = new HashMap<>();
+    private final Map<String, Integer> hiddenListings = new HashMap<>();
     private final Set<String> unfunded = new HashSet<>();
     private final Map<String, Runnable> beforeReply = new ConcurrentHashMap<>();
-    private final Set<Breach> breaches = ConcurrentHashMap.newKeySet();
+    private final Set<Breach> violations = ConcurrentHashMap.newKeySet();
     private final List<String> events = new ArrayList<>();
     private volatile Consumer<String> beforeRefund = payment -> {};
     private volatile BiConsumer<Request, Reply> observer = (request, reply) -> {};
     private @Nullable URI receiver;
 
-    StandIn(Words words, Duration keyLife) throws IOException {
-        super(words);
+    StandIn(StatusNames statusNames, Duration keyLife) throws IOException {
+        super(statusNames);
         this.keyLife = keyLife;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
@@ -122,7 +122,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
             case "tappay" -> new StandInTapPay();
             case "newebpay" -> new StandInNewebPay();
             default ->
-                throw new IllegalArgumentException("there is no stand-in for " + name + "; there are " + NAMES + " and "
+                throw new IllegalArgumentException("there is no stand-in for " + name + "; there are " + PROVIDERS_WITH_KEYS + " and "
                         + StandInWithoutKeys.PROVIDERS);
         };
     }
@@ -145,12 +145,12 @@ public abstract class StandIn extends Records implements AutoCloseable {
     abstract Reply execute(Order order);
 
     /** The reply to the request that has made this refund. */
-    abstract Reply accepted(Refund refund);
+    abstract Reply successReply(Refund refund);
 
     /** Answers any other request. */
     abstract Reply read(Request request);
 
-    abstract Reply error(Refusal refusal);
+    abstract Reply error(CommonError refusal);
 
     /** Whether this reply is stored under the request's idempotency key, so that a repeated request gets it again. */
     boolean isStored(Reply reply) {
@@ -164,7 +164,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
 
     /** The reply to every request while the provider has locked the merchant out; null at any other time. */
     @Nullable
-    Reply lockedOut() {
+    Reply replyIfLockedOut() {
         return null;
     }
 
@@ -216,8 +216,8 @@ public abstract class StandIn extends Records implements AutoCloseable {
     }
 
     /** From now on the fake breaks its contract in this way. */
-    public void commit(Breach breach) {
-        breaches.add(breach);
+    public void commit(Breach violation) {
+        violations.add(violation);
     }
 
     /** Sets a listener that receives the payment of each refund request before the request is evaluated. */
@@ -235,7 +235,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
      * it.
      */
     public synchronized void setInitialStatus(String payment, String status) {
-        firstStatus.put(payment, status);
+        initialStatuses.put(payment, status);
     }
 
     /** The merchant's balance does not cover this payment's refunds, until {@link #topUp}. */
@@ -246,12 +246,12 @@ public abstract class StandIn extends Records implements AutoCloseable {
     /** The balance covers this payment's refunds again. A provider that has queued one of them now pays it. */
     public synchronized void topUp(String payment) {
         unfunded.remove(payment);
-        replaceRefunds(payment, refund -> isQueued(refund) ? changedTo(refund, words.paid()) : refund);
+        replaceRefunds(payment, refund -> isQueued(refund) ? changeStatus(refund, statusNames.paid()) : refund);
     }
 
-    private Refund changedTo(Refund refund, String status) {
-        changed(refund.as(status));
-        return refund.as(status);
+    private Refund changeStatus(Refund refund, String status) {
+        onRefundChanged(refund.withStatus(status));
+        return refund.withStatus(status);
     }
 
     final boolean lacksFunds(Order order) {
@@ -265,7 +265,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
 
     /** The next {@code lists} listings of this payment's refunds are empty. */
     public synchronized void hideRefunds(String payment, int lists) {
-        hidden.put(payment, lists);
+        hiddenListings.put(payment, lists);
     }
 
     /**
@@ -282,40 +282,40 @@ public abstract class StandIn extends Records implements AutoCloseable {
     }
 
     /** Records the requested refund, and returns the reply of success. */
-    final Reply make(Order order) {
-        return make(order, firstStatus.getOrDefault(order.payment(), usualStatus()));
+    final Reply createRefund(Order order) {
+        return createRefund(order, initialStatuses.getOrDefault(order.payment(), initialStatus()));
     }
 
-    final Reply make(Order order, String status) {
-        long amount = order.amount() * (breaks(Breach.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
-        return accepted(
-                add(order.payment(), amount, breaks(Breach.DROPS_REFERENCES) ? Map.of() : order.references(), status));
+    final Reply createRefund(Order order, String status) {
+        long amount = order.amount() * (violates(Breach.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
+        return successReply(
+                addRefund(order.payment(), amount, violates(Breach.DROPS_REFERENCES) ? Map.of() : order.references(), status));
     }
 
     /** The payment's refunds as a list shows them, newest first. */
-    final List<Refund> listed(String payment) {
-        boolean hides = hidden.merge(payment, -1, Integer::sum) >= 0 || breaks(Breach.LISTS_NOTHING);
-        return hides ? List.of() : of(payment).reversed();
+    final List<Refund> listRefunds(String payment) {
+        boolean hides = hiddenListings.merge(payment, -1, Integer::sum) >= 0 || violates(Breach.LISTS_NOTHING);
+        return hides ? List.of() : refundsOf(payment).reversed();
     }
 
     /** The refund that a read by its id finds; always empty under {@link Breach#FINDS_NO_ID}. */
-    final Optional<Refund> shown(String id) {
-        return refund(id).filter(found -> !breaks(Breach.FINDS_NO_ID));
+    final Optional<Refund> findRefund(String id) {
+        return refund(id).filter(found -> !violates(Breach.FINDS_NO_ID));
     }
 
-    final boolean breaks(Breach breach) {
-        return breaches.contains(breach);
+    final boolean violates(Breach violation) {
+        return violations.contains(violation);
     }
 
     /**
      * Records an event, and sends it as a webhook if a receiver is set. {@code event} builds the body from the event's
      * sequence number.
      */
-    final void announce(IntFunction<String> event) {
+    final void publishEvent(IntFunction<String> event) {
         String body = event.apply(events.size());
         events.add(body);
         URI address = receiver;
-        if (address != null && !breaks(Breach.SENDS_NO_WEBHOOKS) && !threads.isShutdown()) {
+        if (address != null && !violates(Breach.SENDS_NO_WEBHOOKS) && !threads.isShutdown()) {
             threads.execute(() -> deliver(body, address));
         }
     }
@@ -323,7 +323,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
     private void deliver(String event, URI address) {
         try {
             while (signed(event).postTo(client, address) / 100 != 2) {
-                Thread.sleep(BETWEEN_DELIVERIES);
+                Thread.sleep(REDELIVERY_INTERVAL);
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -349,12 +349,12 @@ public abstract class StandIn extends Records implements AutoCloseable {
 
     // Listeners run outside the lock, because they may call this server.
     private Reply answer(Request request) {
-        Reply lockedOut = lockedOut();
+        Reply lockedOut = replyIfLockedOut();
         if (lockedOut != null) {
             return lockedOut;
         }
         if (!isAuthenticated(request)) {
-            return error(Refusal.UNAUTHENTICATED);
+            return error(CommonError.UNAUTHENTICATED);
         }
         Order order = order(request);
         if (order != null) {
@@ -364,7 +364,7 @@ public abstract class StandIn extends Records implements AutoCloseable {
         synchronized (this) {
             reply = order == null ? read(request) : refund(order);
         }
-        Runnable action = beforeReply.remove(order == null ? subject(request) : order.payment());
+        Runnable action = beforeReply.remove(order == null ? actionKey(request) : order.payment());
         if (action != null) {
             action.run();
         }
@@ -372,13 +372,13 @@ public abstract class StandIn extends Records implements AutoCloseable {
     }
 
     /** The key under which {@link #beforeAnswering} registers an action for this read request. */
-    String subject(Request read) {
+    String actionKey(Request read) {
         return read.path();
     }
 
     private Reply refund(Order order) {
         Fault fault = faults.getOrDefault(order.payment(), new ArrayDeque<>()).poll();
-        Stored stored = breaks(Breach.IGNORES_KEYS) ? null : keys.get(order.key());
+        StoredReply stored = violates(Breach.IGNORES_KEYS) ? null : keys.get(order.key());
         if (stored != null && !stored.until().isAfter(now())) {
             stored = null;
         }
@@ -386,26 +386,26 @@ public abstract class StandIn extends Records implements AutoCloseable {
             return Reply.NONE;
         }
         if (fault == Fault.TOO_MANY_REQUESTS || fault == Fault.KEY_IN_USE) {
-            return error(fault == Fault.KEY_IN_USE ? Refusal.KEY_IN_USE : Refusal.RATE_LIMITED);
+            return error(fault == Fault.KEY_IN_USE ? CommonError.KEY_IN_USE : CommonError.RATE_LIMITED);
         }
         if (stored != null && !stored.order().equals(order)) {
-            return error(Refusal.KEY_OF_ANOTHER_REQUEST);
+            return error(CommonError.KEY_OF_ANOTHER_REQUEST);
         }
         Reply reply = stored == null ? executeAndStore(order, fault) : replay(order, stored.reply());
         return switch (fault) {
             case REPLY_IS_LOST -> Reply.NONE;
             case BAD_GATEWAY -> new Reply(502, "<html>Bad Gateway</html>");
-            case WRONG_AMOUNT -> accepted(of(order.payment()).getLast().plus(1));
+            case WRONG_AMOUNT -> successReply(refundsOf(order.payment()).getLast().plus(1));
             case null, default -> reply;
         };
     }
 
     private Reply executeAndStore(Order order, @Nullable Fault fault) {
         Reply made = execute(order);
-        Reply sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(Refusal.INTERNAL) : made;
+        Reply sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(CommonError.INTERNAL) : made;
         Reply kept = isStored(sent) ? sent : made;
         if (isStored(kept) && !order.key().isEmpty()) {
-            keys.put(order.key(), new Stored(order, kept, now().plus(keyLife)));
+            keys.put(order.key(), new StoredReply(order, kept, now().plus(keyLife)));
         }
         return sent;
     }

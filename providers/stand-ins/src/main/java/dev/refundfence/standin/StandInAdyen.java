@@ -34,7 +34,7 @@ public final class StandInAdyen extends StandIn {
     private final Map<String, String> reasons = new HashMap<>();
 
     public StandInAdyen() throws IOException {
-        super(new Words("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
+        super(new StatusNames("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
         listen();
     }
 
@@ -73,7 +73,7 @@ public final class StandInAdyen extends StandIn {
      *     reference, value, currency, event code and success
      */
     public String event(String... fields) {
-        byte[] key = HexFormat.of().parseHex(breaks(Breach.SIGNS_WRONGLY) ? "00" : HMAC_KEY);
+        byte[] key = HexFormat.of().parseHex(violates(Breach.SIGNS_WRONGLY) ? "00" : HMAC_KEY);
         return """
             {"live":"false","notificationItems":[{"NotificationRequestItem":{"additionalData":{"hmacSignature":"%s"},\
             "pspReference":"%s",%s"merchantAccountCode":"%s","merchantReference":"%s","amount":{"value":%s,"currency":"%s"},\
@@ -102,16 +102,16 @@ public final class StandInAdyen extends StandIn {
     }
 
     @Override
-    void changed(Refund refund) {
+    void onRefundChanged(Refund refund) {
         boolean refused = refund.status().equals(REFUSED);
         String reason = refused ? reasons.getOrDefault(refund.payment(), "") : "";
         String currency = payment(refund.payment()).currency();
-        announce(number -> event(
+        publishEvent(number -> event(
                         refund.id(),
                         refund.payment(),
                         MERCHANT,
                         refund.references().getOrDefault("reference", "the shop's order"),
-                        wire(refund.amount(), currency),
+                        wireAmount(refund.amount(), currency),
                         currency,
                         refused ? "REFUND" : refund.status(),
                         Boolean.toString(!refused))
@@ -123,13 +123,13 @@ public final class StandInAdyen extends StandIn {
      * setting that adds the payment to the later events.
      */
     @Override
-    void disputed(Payment payment, String status) {
-        announce(number -> event(
+    void onDisputeChanged(Payment payment, String status) {
+        publishEvent(number -> event(
                 "D" + payment.id().substring(1),
                 Set.of("NOTIFICATION_OF_CHARGEBACK", "CHARGEBACK").contains(status) ? payment.id() : "",
                 MERCHANT,
                 "the shop's order",
-                wire(payment.captured(), payment.currency()),
+                wireAmount(payment.captured(), payment.currency()),
                 payment.currency(),
                 status,
                 "true"));
@@ -137,7 +137,7 @@ public final class StandInAdyen extends StandIn {
 
     @Override
     boolean isAuthenticated(Request request) {
-        return request.header("x-api-key").equals(API_KEY) && !breaks(Breach.REFUSES_CREDENTIALS);
+        return request.header("x-api-key").equals(API_KEY) && !violates(Breach.REFUSES_CREDENTIALS);
     }
 
     @Override
@@ -148,11 +148,11 @@ public final class StandInAdyen extends StandIn {
         }
         JsonNode body = request.json();
         String currency = body.at("/amount/currency").asText();
-        long minor = BigDecimal.valueOf(body.at("/amount/value").longValue(), written(currency))
+        long minor = BigDecimal.valueOf(body.at("/amount/value").longValue(), wireDecimals(currency))
                 .movePointRight(decimals(currency))
                 .longValueExact();
         return new Order(
-                request.part(3),
+                request.pathSegment(3),
                 request.header("idempotency-key"),
                 minor,
                 currency,
@@ -175,16 +175,16 @@ public final class StandInAdyen extends StandIn {
         if (!payments.containsKey(order.payment())) {
             return error(422, "167", "validation");
         }
-        String reason = refusals.containsKey(order.payment()) ? refusals.remove(order.payment()) : refusal(order);
+        String reason = refusals.containsKey(order.payment()) ? refusals.remove(order.payment()) : refusalReason(order);
         if (reason == null) {
-            return make(order);
+            return createRefund(order);
         }
         reasons.put(order.payment(), reason);
-        return make(order, REFUSED);
+        return createRefund(order, REFUSED);
     }
 
-    private @Nullable String refusal(Order order) {
-        long left = left(order.payment());
+    private @Nullable String refusalReason(Order order) {
+        long left = refundable(order.payment());
         if (!order.currency().equals(payment(order.payment()).currency())) {
             return "Modification in different currency than authorisation";
         }
@@ -197,7 +197,7 @@ public final class StandInAdyen extends StandIn {
     }
 
     @Override
-    Reply accepted(Refund refund) {
+    Reply successReply(Refund refund) {
         String currency = payment(refund.payment()).currency();
         return new Reply(201, """
             {"merchantAccount":"%s","paymentPspReference":"%s","pspReference":"%s","reference":"%s","status":"received",\
@@ -208,16 +208,16 @@ public final class StandInAdyen extends StandIn {
                         refund.id(),
                         refund.references().getOrDefault("reference", ""),
                         currency,
-                        wire(refund.amount(), currency)));
+                        wireAmount(refund.amount(), currency)));
     }
 
     @Override
     Reply read(Request request) {
-        return error(Refusal.NOT_FOUND);
+        return error(CommonError.NOT_FOUND);
     }
 
     @Override
-    Reply error(Refusal refusal) {
+    Reply error(CommonError refusal) {
         return switch (refusal) {
             case UNAUTHENTICATED -> error(401, "000", "security");
             case RATE_LIMITED -> error(503, "703", "internal");
@@ -234,14 +234,14 @@ public final class StandInAdyen extends StandIn {
                         .formatted(status, code, type));
     }
 
-    private static String wire(long minor, String currency) {
+    private static String wireAmount(long minor, String currency) {
         return BigDecimal.valueOf(minor, decimals(currency))
-                .movePointRight(written(currency))
+                .movePointRight(wireDecimals(currency))
                 .toBigInteger()
                 .toString();
     }
 
-    private static int written(String currency) {
+    private static int wireDecimals(String currency) {
         return DECIMALS.getOrDefault(currency, decimals(currency));
     }
 }

@@ -79,17 +79,17 @@ public final class StandInEcPay extends StandInWithoutKeys {
             return MERCHANT.equals(request.json().path("MerchantID").asText());
         }
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        fields.putAll(Request.form(request.body()));
+        fields.putAll(Request.parseForm(request.body()));
         String given = fields.remove("CheckMacValue");
         return MERCHANT.equals(fields.get("MerchantID"))
                 && checkMacValue(fields).equals(given)
-                && !breaks(Breach.REFUSES_CREDENTIALS);
+                && !violates(Breach.REFUSES_CREDENTIALS);
     }
 
     @Override
     @Nullable
     Order order(Request request) {
-        Map<String, String> fields = Request.form(request.body());
+        Map<String, String> fields = Request.parseForm(request.body());
         if (!request.isPost()
                 || !request.path().equals("/CreditDetail/DoAction")
                 || !"R".equals(fields.get("Action"))) {
@@ -100,7 +100,7 @@ public final class StandInEcPay extends StandInWithoutKeys {
         return new Order(
                 payment == null ? numbers : payment.id(),
                 "",
-                minor(fields.getOrDefault("TotalAmount", "")),
+                dollarsToMinor(fields.getOrDefault("TotalAmount", "")),
                 "",
                 Map.of());
     }
@@ -109,48 +109,48 @@ public final class StandInEcPay extends StandInWithoutKeys {
     Reply execute(Order order) {
         String payment = order.payment();
         if (!payments.containsKey(payment)) {
-            return toRefund(payment, "0", "訂單不存在");
+            return refundReply(payment, "0", "訂單不存在");
         }
         if (lacksFunds(order)) {
-            return toRefund(payment, "10100027", "可退刷額度不足");
+            return refundReply(payment, "10100027", "可退刷額度不足");
         }
-        return isCaptured(payment) && order.amount() > 0 && order.amount() <= left(payment)
-                ? make(order)
-                : toRefund(payment, "10000002", "更新失敗.(error_amount_R)");
+        return isCaptured(payment) && order.amount() > 0 && order.amount() <= refundable(payment)
+                ? createRefund(order)
+                : refundReply(payment, "10000002", "更新失敗.(error_amount_R)");
     }
 
     @Override
-    Reply accepted(Refund refund) {
-        return toRefund(refund.payment(), "1", "Succeeded.");
+    Reply successReply(Refund refund) {
+        return refundReply(refund.payment(), "1", "Succeeded.");
     }
 
     @Override
     Reply read(Request request) {
         if (request.isPost() && request.path().equals(CARD_DETAIL)) {
-            return toCardDetail(request.json().path("Data").asText());
+            return cardDetailReply(request.json().path("Data").asText());
         }
         if (request.isPost() && request.path().equals("/Cashier/QueryTradeInfo/V5")) {
-            return toOrderQuery(Request.form(request.body()));
+            return orderQueryReply(Request.parseForm(request.body()));
         }
         if (!request.isPost() || !request.path().equals("/CreditDetail/QueryTrade/V2")) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
-        Map<String, String> fields = Request.form(request.body());
+        Map<String, String> fields = Request.parseForm(request.body());
         if (!CHECK_CODE.equals(fields.get("CreditCheckCode"))) {
-            return unshown("error");
+            return queryError("error");
         }
         String gwsr = fields.getOrDefault("CreditRefundId", "");
         Payment payment = find(id -> id.endsWith("/" + gwsr));
         if (payment == null) {
-            return unshown("error_nopay");
+            return queryError("error_nopay");
         }
-        return minor(fields.getOrDefault("CreditAmount", "")) == payment.captured()
+        return dollarsToMinor(fields.getOrDefault("CreditAmount", "")) == payment.captured()
                 ? new Reply(200, json(payment, gwsr))
-                : unshown("error");
+                : queryError("error");
     }
 
     @Override
-    Reply error(Refusal refusal) {
+    Reply error(CommonError refusal) {
         return switch (refusal) {
             case UNAUTHENTICATED -> new Reply(200, "RtnCode=10200073&RtnMsg=CheckMacValue Error");
             case RATE_LIMITED -> FORBIDDEN;
@@ -166,12 +166,12 @@ public final class StandInEcPay extends StandInWithoutKeys {
                 .orElse(null);
     }
 
-    private Reply toOrderQuery(Map<String, String> asked) {
+    private Reply orderQueryReply(Map<String, String> asked) {
         String stamp = asked.getOrDefault("TimeStamp", "");
         // This uses the real clock, because the adapter does not see the fake's clock, which tests move.
         if (!stamp.matches("[0-9]{1,10}")
                 || Math.abs(Instant.now().getEpochSecond() - Long.parseLong(stamp)) > TIME_STAMP_SECONDS) {
-            return error(Refusal.INTERNAL);
+            return error(CommonError.INTERNAL);
         }
         String order = asked.getOrDefault("MerchantTradeNo", "");
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -187,7 +187,7 @@ public final class StandInEcPay extends StandInWithoutKeys {
         return new Reply(200, joined(fields) + "&CheckMacValue=" + checkMacValue(fields));
     }
 
-    private Reply toCardDetail(String encrypted) {
+    private Reply cardDetailReply(String encrypted) {
         String asked = URLDecoder.decode(
                 new String(aes(Cipher.DECRYPT_MODE, Base64.getDecoder().decode(encrypted)), StandardCharsets.UTF_8),
                 StandardCharsets.UTF_8);
@@ -220,11 +220,11 @@ public final class StandInEcPay extends StandInWithoutKeys {
         List<String> rows = new ArrayList<>();
         rows.add(row(0, "已關帳", payment.captured()));
         long pending = 0;
-        for (Refund refund : visible(payment.id())) {
+        for (Refund refund : visibleRefunds(payment.id())) {
             if (refund.status().equals(PENDING)) {
                 pending += refund.amount();
             } else {
-                rows.add(row(rows.size(), hasMoved(refund) ? "已關帳" : "操作取消", -refund.amount()));
+                rows.add(row(rows.size(), isPaidOrPending(refund) ? "已關帳" : "操作取消", -refund.amount()));
             }
         }
         if (pending > 0) {
@@ -237,7 +237,7 @@ public final class StandInEcPay extends StandInWithoutKeys {
         return "{\"sno\":\"%s\",\"status\":\"%s\",\"amount\":\"%s\"}".formatted(number + 1, status, minor / CENTS);
     }
 
-    private static Reply toRefund(String payment, String code, String message) {
+    private static Reply refundReply(String payment, String code, String message) {
         String[] numbers = payment.split("/", -1);
         return new Reply(
                 200,
@@ -245,11 +245,11 @@ public final class StandInEcPay extends StandInWithoutKeys {
                         .formatted(MERCHANT, numbers[0], numbers[1], code, message));
     }
 
-    private static Reply unshown(String message) {
+    private static Reply queryError(String message) {
         return new Reply(200, "{\"RtnMsg\":\"" + message + "\",\"RtnValue\":\"\"}");
     }
 
-    private static long minor(String dollars) {
+    private static long dollarsToMinor(String dollars) {
         return dollars.matches("[0-9]{1,10}") ? Long.parseLong(dollars) * CENTS : 0;
     }
 

@@ -46,7 +46,7 @@ public final class StandInLinePay extends StandInWithoutKeys {
     boolean isAuthenticated(Request request) {
         String nonce = request.header("x-line-authorization-nonce");
         String content = request.isPost() ? request.body() : "transactionId=" + transactionId(request);
-        return !breaks(Breach.REFUSES_CREDENTIALS)
+        return !violates(Breach.REFUSES_CREDENTIALS)
                 && !nonce.isEmpty()
                 && request.header("x-line-channelid").equals(CHANNEL_ID)
                 && request.header("x-line-authorization").equals(signature(request.path() + content + nonce));
@@ -60,13 +60,13 @@ public final class StandInLinePay extends StandInWithoutKeys {
         }
         JsonNode dollars = request.json().path("refundAmount");
         long amount = dollars.isInt() && dollars.intValue() > 0 ? dollars.intValue() * CENTS : 0;
-        return new Order(request.part(3), "", dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount, "", Map.of());
+        return new Order(request.pathSegment(3), "", dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount, "", Map.of());
     }
 
     @Override
     Reply execute(Order order) {
         if (!payments.containsKey(order.payment())) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
         if (order.amount() == 0) {
             return error("1124", "The amount is not valid.");
@@ -74,30 +74,30 @@ public final class StandInLinePay extends StandInWithoutKeys {
         if (!isCaptured(order.payment())) {
             return error("1179", "The payment is not captured.");
         }
-        long left = left(order.payment());
+        long left = refundable(order.payment());
         if (left <= 0) {
             return error("1165", "The payment is already refunded.");
         }
         long amount = order.amount() == ALL_THAT_IS_LEFT ? left : order.amount();
         return amount > left
                 ? error("1164", "The amount is more than is left.")
-                : make(new Order(order.payment(), "", amount, "", Map.of()));
+                : createRefund(new Order(order.payment(), "", amount, "", Map.of()));
     }
 
     @Override
-    Reply accepted(Refund refund) {
+    Reply successReply(Refund refund) {
         return success("{\"refundTransactionId\":%s,\"refundTransactionDate\":\"%s\"}"
-                .formatted(refund.id(), refund.madeAt().truncatedTo(ChronoUnit.SECONDS)));
+                .formatted(refund.id(), refund.createdAt().truncatedTo(ChronoUnit.SECONDS)));
     }
 
     @Override
     Reply read(Request request) {
         Payment payment = request.path().equals("/v4/payments") ? payments.get(transactionId(request)) : null;
         if (payment == null) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
-        List<String> shown = visible(payment.id()).stream()
-                .filter(this::hasMoved)
+        List<String> shown = visibleRefunds(payment.id()).stream()
+                .filter(this::isPaidOrPending)
                 .map(refund -> json(refund, payment))
                 .toList();
         return success("""
@@ -112,7 +112,7 @@ public final class StandInLinePay extends StandInWithoutKeys {
     }
 
     @Override
-    Reply error(Refusal refusal) {
+    Reply error(CommonError refusal) {
         return switch (refusal) {
             case UNAUTHENTICATED -> error("1106", "A header is not valid.");
             case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST -> error("1198", "The same request is in progress.");
@@ -131,7 +131,7 @@ public final class StandInLinePay extends StandInWithoutKeys {
                         refund.id(),
                         refund.amount() == payment.captured() ? "PAYMENT_REFUND" : "PARTIAL_REFUND",
                         refund.amount() / CENTS,
-                        refund.madeAt().truncatedTo(ChronoUnit.SECONDS));
+                        refund.createdAt().truncatedTo(ChronoUnit.SECONDS));
     }
 
     private static String signature(String afterSecret) {

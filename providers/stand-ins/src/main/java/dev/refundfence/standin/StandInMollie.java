@@ -22,7 +22,7 @@ public final class StandInMollie extends StandIn {
     private static final Duration HOUR = Duration.ofHours(1);
 
     public StandInMollie() throws IOException {
-        super(new Words("refunded", List.of("failed", "canceled")), HOUR);
+        super(new StatusNames("refunded", List.of("failed", "canceled")), HOUR);
         listen();
     }
 
@@ -38,7 +38,7 @@ public final class StandInMollie extends StandIn {
 
     @Override
     public Webhook signed(String event) {
-        String signature = Webhook.hexHmac(breaks(Breach.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, event);
+        String signature = Webhook.hexHmac(violates(Breach.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, event);
         return new Webhook(Map.of("x-mollie-signature", "sha256=" + signature), event);
     }
 
@@ -48,18 +48,18 @@ public final class StandInMollie extends StandIn {
     }
 
     @Override
-    void changed(Refund refund) {
-        announce(number -> event(number, "refund." + refund.status(), refund.id(), json(refund)));
+    void onRefundChanged(Refund refund) {
+        publishEvent(number -> event(number, "refund." + refund.status(), refund.id(), json(refund)));
     }
 
     @Override
-    void disputed(Payment payment, String status) {
-        announce(number -> event(number, "chargeback." + status, "chb_" + payment.id(), chargeback(payment)));
+    void onDisputeChanged(Payment payment, String status) {
+        publishEvent(number -> event(number, "chargeback." + status, "chb_" + payment.id(), chargeback(payment)));
     }
 
     @Override
     boolean isAuthenticated(Request request) {
-        return request.header("authorization").equals("Bearer " + API_KEY) && !breaks(Breach.REFUSES_CREDENTIALS);
+        return request.header("authorization").equals("Bearer " + API_KEY) && !violates(Breach.REFUSES_CREDENTIALS);
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class StandInMollie extends StandIn {
         String currency = body.at("/amount/currency").asText();
         var value = new BigDecimal(body.at("/amount/value").textValue());
         return new Order(
-                request.part(3),
+                request.pathSegment(3),
                 request.header("idempotency-key"),
                 value.scale() == decimals(currency) ? value.unscaledValue().longValueExact() : 0,
                 currency,
@@ -87,7 +87,7 @@ public final class StandInMollie extends StandIn {
     Reply execute(Order order) {
         Payment payment = payments.get(order.payment());
         if (payment == null) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
         if (order.references().getOrDefault("description", "").length() > 255
                 || order.references().getOrDefault("metadata", "").getBytes(StandardCharsets.UTF_8).length > 1_024) {
@@ -96,16 +96,16 @@ public final class StandInMollie extends StandIn {
         if (order.amount() < 1 || !order.currency().equals(payment.currency())) {
             return error(422, "Unprocessable Entity", "The amount has a wrong currency or number of decimals");
         }
-        if (order.amount() > left(payment.id())) {
+        if (order.amount() > refundable(payment.id())) {
             return error(422, "Unprocessable Entity", "The amount is more than remains of the payment");
         }
-        boolean isDuplicate = of(payment.id()).stream()
+        boolean isDuplicate = refundsOf(payment.id()).stream()
                 .anyMatch(other -> other.amount() == order.amount()
-                        && other.madeAt().plus(HOUR).isAfter(now()));
+                        && other.createdAt().plus(HOUR).isAfter(now()));
         if (isDuplicate) {
             return error(409, "Conflict", "A duplicate refund has been detected");
         }
-        return lacksFunds(order) ? make(order, "queued") : make(order);
+        return lacksFunds(order) ? createRefund(order, "queued") : createRefund(order);
     }
 
     @Override
@@ -114,8 +114,8 @@ public final class StandInMollie extends StandIn {
     }
 
     @Override
-    Reply accepted(Refund refund) {
-        return new Reply(201, json(refund.status().equals("refunded") ? refund.as("pending") : refund));
+    Reply successReply(Refund refund) {
+        return new Reply(201, json(refund.status().equals("refunded") ? refund.withStatus("pending") : refund));
     }
 
     @Override
@@ -126,21 +126,21 @@ public final class StandInMollie extends StandIn {
     @Override
     Reply read(Request request) {
         if (request.path().equals("/v2/refunds")) {
-            return shown(request.query().getOrDefault("from", ""))
+            return findRefund(request.query().getOrDefault("from", ""))
                     .map(first -> page("refunds", List.of(json(first)), null))
                     .orElse(error(400, "Bad Request", "Invalid cursor value"));
         }
-        Payment payment = payments.get(request.part(3));
+        Payment payment = payments.get(request.pathSegment(3));
         if (payment == null) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
-        if (!request.part(5).isEmpty()) {
-            return shown(request.part(5))
+        if (!request.pathSegment(5).isEmpty()) {
+            return findRefund(request.pathSegment(5))
                     .filter(refund -> refund.payment().equals(payment.id()))
                     .map(refund -> new Reply(200, json(refund)))
-                    .orElse(error(Refusal.NOT_FOUND));
+                    .orElse(error(CommonError.NOT_FOUND));
         }
-        return switch (request.part(4)) {
+        return switch (request.pathSegment(4)) {
             case "refunds" -> refundsPage(payment, request);
             case "chargebacks" ->
                 page(
@@ -152,7 +152,7 @@ public final class StandInMollie extends StandIn {
     }
 
     @Override
-    Reply error(Refusal refusal) {
+    Reply error(CommonError refusal) {
         return switch (refusal) {
             case UNAUTHENTICATED -> error(401, "Unauthorized Request", "The key is not valid");
             case RATE_LIMITED -> error(429, "Too Many Requests", "Try again later");
@@ -166,7 +166,7 @@ public final class StandInMollie extends StandIn {
     private Reply refundsPage(Payment payment, Request request) {
         String from = request.query().get("from");
         int limit = Integer.parseInt(request.query().getOrDefault("limit", "50"));
-        List<Refund> rest = listed(payment.id()).stream()
+        List<Refund> rest = listRefunds(payment.id()).stream()
                 .dropWhile(refund -> from != null && !refund.id().equals(from))
                 .toList();
         return page(
@@ -215,7 +215,7 @@ public final class StandInMollie extends StandIn {
                         refund.status(),
                         refund.references().getOrDefault("metadata", "null"),
                         refund.payment(),
-                        refund.madeAt().truncatedTo(ChronoUnit.SECONDS));
+                        refund.createdAt().truncatedTo(ChronoUnit.SECONDS));
     }
 
     private String chargeback(Payment payment) {

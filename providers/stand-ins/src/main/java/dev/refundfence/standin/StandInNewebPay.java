@@ -48,15 +48,15 @@ public final class StandInNewebPay extends StandInWithoutKeys {
 
     @Override
     Reply lockOutReply() {
-        return error(Refusal.RATE_LIMITED);
+        return error(CommonError.RATE_LIMITED);
     }
 
     @Override
     boolean isAuthenticated(Request request) {
-        if (breaks(Breach.REFUSES_CREDENTIALS)) {
+        if (violates(Breach.REFUSES_CREDENTIALS)) {
             return false;
         }
-        Map<String, String> fields = Request.form(request.body());
+        Map<String, String> fields = Request.parseForm(request.body());
         if (request.path().equals(CLOSE)) {
             return MERCHANT.equals(fields.get("MerchantID_"))
                     && !decrypted(request).isEmpty();
@@ -100,31 +100,31 @@ public final class StandInNewebPay extends StandInWithoutKeys {
         if (!isCaptured(order.payment())) {
             return refused("TRA10035");
         }
-        return order.amount() > 0 && order.amount() <= left(order.payment()) ? make(order) : refused("TRA10036");
+        return order.amount() > 0 && order.amount() <= refundable(order.payment()) ? createRefund(order) : refused("TRA10036");
     }
 
     @Override
-    Reply accepted(Refund refund) {
+    Reply successReply(Refund refund) {
         return succeeded(refund.payment(), Math.ceilDiv(refund.amount(), CENTS), "");
     }
 
     @Override
     Reply read(Request request) {
         if (!request.isPost() || !request.path().equals("/API/QueryTradeInfo")) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
-        Map<String, String> fields = Request.form(request.body());
+        Map<String, String> fields = Request.parseForm(request.body());
         String order = fields.getOrDefault("MerchantOrderNo", "") + "/";
         return payments.values().stream()
                 .filter(payment -> payment.id().startsWith(order))
                 .findFirst()
                 .map(payment ->
-                        number(fields, "Amt") * CENTS == payment.captured() ? states(payment) : refused("TRA10050"))
+                        number(fields, "Amt") * CENTS == payment.captured() ? queryReply(payment) : refused("TRA10050"))
                 .orElse(refused("TRA10021"));
     }
 
     @Override
-    Reply error(Refusal refusal) {
+    Reply error(CommonError refusal) {
         return switch (refusal) {
             case UNAUTHENTICATED -> refused("TRA10008");
             case RATE_LIMITED -> refused("TRA10702");
@@ -133,9 +133,9 @@ public final class StandInNewebPay extends StandInWithoutKeys {
         };
     }
 
-    private Reply states(Payment payment) {
+    private Reply queryReply(Payment payment) {
         List<Refund> moved =
-                visible(payment.id()).stream().filter(this::hasMoved).toList();
+                visibleRefunds(payment.id()).stream().filter(this::isPaidOrPending).toList();
         boolean pending = moved.stream().anyMatch(refund -> refund.status().equals(PENDING));
         long left =
                 payment.captured() - moved.stream().mapToLong(Refund::amount).sum();
@@ -178,9 +178,9 @@ public final class StandInNewebPay extends StandInWithoutKeys {
     /** The decrypted fields of the request; empty unless it was encrypted with this merchant's key and IV. */
     private static Map<String, String> decrypted(Request request) {
         try {
-            byte[] sent = HexFormat.of().parseHex(Request.form(request.body()).getOrDefault("PostData_", ""));
+            byte[] sent = HexFormat.of().parseHex(Request.parseForm(request.body()).getOrDefault("PostData_", ""));
             byte[] plain = Crypto.aesCbc(Cipher.DECRYPT_MODE, HASH_KEY, HASH_IV, sent);
-            Map<String, String> fields = Request.form(new String(plain, StandardCharsets.UTF_8));
+            Map<String, String> fields = Request.parseForm(new String(plain, StandardCharsets.UTF_8));
             // A wrong IV garbles only the first block, in which our requests have this field.
             return "JSON".equals(fields.get("RespondType")) ? fields : Map.of();
         } catch ( IllegalArgumentException garbled) {

@@ -45,7 +45,7 @@ public final class StandInPayPal extends StandIn {
     private static final String TOKEN = "/v1/oauth2/token";
     private static final Duration TOKEN_LIFE = Duration.ofHours(9);
     private static final Set<String> WHOLE_UNITS = Set.of("HUF", "JPY", "TWD");
-    private static final String CHECK_IT =
+    private static final String UNPROCESSABLE_MESSAGE =
             "The requested action could not be performed, semantically incorrect, or failed business validation.";
 
     private final Map<String, Instant> tokens = new ConcurrentHashMap<>();
@@ -56,7 +56,7 @@ public final class StandInPayPal extends StandIn {
     private List<String> subscribed = List.of("*");
 
     public StandInPayPal() throws IOException {
-        super(new Words("COMPLETED", List.of("FAILED", "CANCELLED")), Duration.ofHours(6));
+        super(new StatusNames("COMPLETED", List.of("FAILED", "CANCELLED")), Duration.ofHours(6));
         listen();
     }
 
@@ -76,7 +76,7 @@ public final class StandInPayPal extends StandIn {
 
     @Override
     public Webhook signed(String event) {
-        return signed(event, breaks(Breach.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
+        return signed(event, violates(Breach.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
     }
 
     /** Signs an event's body for the webhook with that id, as of that time. */
@@ -134,9 +134,9 @@ public final class StandInPayPal extends StandIn {
     }
 
     @Override
-    void changed(Refund refund) {
+    void onRefundChanged(Refund refund) {
         if (sales.contains(refund.payment())) {
-            announce(number -> event(number, "PAYMENT.SALE.REFUNDED", ofSale(refund)));
+            publishEvent(number -> event(number, "PAYMENT.SALE.REFUNDED", saleRefundJson(refund)));
             return;
         }
         String type = switch (refund.status()) {
@@ -144,13 +144,13 @@ public final class StandInPayPal extends StandIn {
             case "PENDING" -> "PAYMENT.REFUND.PENDING";
             default -> "PAYMENT.REFUND.FAILED";
         };
-        announce(number -> event(number, type, json(refund)));
+        publishEvent(number -> event(number, type, json(refund)));
     }
 
     @Override
-    void disputed(Payment payment, String status) {
+    void onDisputeChanged(Payment payment, String status) {
         String type = status.equals("OPEN") ? "CUSTOMER.DISPUTE.CREATED" : "CUSTOMER.DISPUTE.RESOLVED";
-        announce(number -> event(number, type, dispute(payment)));
+        publishEvent(number -> event(number, type, dispute(payment)));
     }
 
     @Override
@@ -169,9 +169,9 @@ public final class StandInPayPal extends StandIn {
         String currency = body.at("/amount/currency_code").asText();
         var value = new BigDecimal(body.at("/amount/value").textValue());
         return new Order(
-                request.part(4),
+                request.pathSegment(4),
                 request.header("paypal-request-id"),
-                value.scale() > written(currency)
+                value.scale() > wireDecimals(currency)
                         ? 0
                         : value.movePointRight(decimals(currency)).longValueExact(),
                 currency,
@@ -188,35 +188,35 @@ public final class StandInPayPal extends StandIn {
     Reply execute(Order order) {
         Payment payment = payments.get(order.payment());
         if (payment == null) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
         if (!order.references().getOrDefault("invoice_id", "").matches(".{1,127}")
                 || !order.references().getOrDefault("note_to_payer", "").matches(".{1,255}")) {
             return error(400, "INVALID_REQUEST", "The request is not well-formed.", "INVALID_STRING_LENGTH");
         }
         String issue = null;
-        if (made(order).isPresent()) {
+        if (findByInvoiceId(order).isPresent()) {
             issue = "DUPLICATE_INVOICE_ID";
         } else if (!order.currency().equals(payment.currency())) {
             issue = "REFUND_CAPTURE_CURRENCY_MISMATCH";
         } else if (order.amount() == 0) {
             issue = "DECIMAL_PRECISION";
-        } else if (order.amount() > left(payment.id())) {
-            issue = left(payment.id()) == 0 ? "CAPTURE_FULLY_REFUNDED" : "REFUND_AMOUNT_EXCEEDED";
+        } else if (order.amount() > refundable(payment.id())) {
+            issue = refundable(payment.id()) == 0 ? "CAPTURE_FULLY_REFUNDED" : "REFUND_AMOUNT_EXCEEDED";
         } else if (lacksFunds(order)) {
             issue = "REFUND_FAILED_INSUFFICIENT_FUNDS";
         }
-        return issue == null ? make(order) : error(422, "UNPROCESSABLE_ENTITY", CHECK_IT, issue);
+        return issue == null ? createRefund(order) : error(422, "UNPROCESSABLE_ENTITY", UNPROCESSABLE_MESSAGE, issue);
     }
 
     @Override
-    Reply accepted(Refund refund) {
+    Reply successReply(Refund refund) {
         return new Reply(201, json(refund));
     }
 
     @Override
     Reply replay(Order order, Reply first) {
-        return made(order).map(this::accepted).orElse(first);
+        return findByInvoiceId(order).map(this::successReply).orElse(first);
     }
 
     @Override
@@ -240,10 +240,10 @@ public final class StandInPayPal extends StandIn {
             String item = disputes.containsKey(id) ? "{\"dispute_id\":\"PP-" + id + "\"}" : "";
             return new Reply(200, "{\"items\":[" + item + "]}");
         }
-        String id = request.part(4);
+        String id = request.pathSegment(4);
         Optional<Payment> payment = Optional.ofNullable(payments.get(id.replaceFirst("^(O|PP-)", "")));
-        Optional<String> found = switch (request.part(3)) {
-            case "refunds" -> shown(id).map(this::json);
+        Optional<String> found = switch (request.pathSegment(3)) {
+            case "refunds" -> findRefund(id).map(this::json);
             case "captures" -> Optional.ofNullable(payments.get(id)).map(paid -> capture(paid, !sales.contains(id)));
             case "orders" ->
                 payment.filter(paid -> id.equals(orderOf(paid.id())) && !withoutOrder.contains(paid.id()))
@@ -251,11 +251,11 @@ public final class StandInPayPal extends StandIn {
             case "disputes" -> payment.map(this::dispute);
             default -> Optional.empty();
         };
-        return found.map(body -> new Reply(200, body)).orElse(error(Refusal.NOT_FOUND));
+        return found.map(body -> new Reply(200, body)).orElse(error(CommonError.NOT_FOUND));
     }
 
     @Override
-    Reply error(Refusal refusal) {
+    Reply error(CommonError refusal) {
         return switch (refusal) {
             case UNAUTHENTICATED -> new Reply(401, "{\"error\":\"invalid_token\"}");
             case RATE_LIMITED -> new Reply(429, "{\"name\":\"RATE_LIMIT_REACHED\"}");
@@ -271,8 +271,8 @@ public final class StandInPayPal extends StandIn {
         };
     }
 
-    private Optional<Refund> made(Order order) {
-        return of(order.payment()).stream()
+    private Optional<Refund> findByInvoiceId(Order order) {
+        return refundsOf(order.payment()).stream()
                 .filter(refund -> order.references()
                         .getOrDefault("invoice_id", "")
                         .equals(refund.references().get("invoice_id")))
@@ -281,7 +281,7 @@ public final class StandInPayPal extends StandIn {
 
     private Reply token(Request request) {
         String login = Base64.getEncoder().encodeToString((CLIENT + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
-        if (!request.header("authorization").equals("Basic " + login) || breaks(Breach.REFUSES_CREDENTIALS)) {
+        if (!request.header("authorization").equals("Basic " + login) || violates(Breach.REFUSES_CREDENTIALS)) {
             return new Reply(401, "{\"error\":\"invalid_client\"}");
         }
         String token = UUID.randomUUID().toString();
@@ -291,7 +291,7 @@ public final class StandInPayPal extends StandIn {
 
     /** A capture's JSON. {@code namesOrder} is false for a capture that is listed inside its order, and for a sale. */
     private String capture(Payment payment, boolean namesOrder) {
-        long left = left(payment.id());
+        long left = refundable(payment.id());
         String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"" + orderOf(payment.id()) + "\"}}";
         return """
             {"id":"%s","status":"%s","amount":%s%s}\
@@ -307,7 +307,7 @@ public final class StandInPayPal extends StandIn {
         ids.addFirst(payment.id());
         String captures = ids.stream().map(id -> capture(payment(id), false)).collect(Collectors.joining(","));
         String listed =
-                ids.stream().flatMap(id -> listed(id).stream()).map(this::json).collect(Collectors.joining(","));
+                ids.stream().flatMap(id -> listRefunds(id).stream()).map(this::json).collect(Collectors.joining(","));
         return "{\"id\":\"O%s\",\"status\":\"COMPLETED\",\"purchase_units\":[{\"payments\":{\"captures\":[%s]%s}}]}"
                 .formatted(payment.id(), captures, listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
     }
@@ -317,8 +317,8 @@ public final class StandInPayPal extends StandIn {
      * {@code total_refunded_amount} counts this refund and the earlier ones.
      */
     private String json(Refund refund) {
-        long total = of(refund.payment()).stream()
-                .filter(other -> hasMoved(other) && other.id().compareTo(refund.id()) <= 0)
+        long total = refundsOf(refund.payment()).stream()
+                .filter(other -> isPaidOrPending(other) && other.id().compareTo(refund.id()) <= 0)
                 .mapToLong(Refund::amount)
                 .sum();
         return """
@@ -331,14 +331,14 @@ public final class StandInPayPal extends StandIn {
                         amount(refund.amount(), payment(refund.payment())),
                         refund.references().getOrDefault("custom_id", "7f9c24e8-3b12-4fef-91e0-56a2b9d1c0aa"),
                         refund.references().getOrDefault("invoice_id", "invoice-1"),
-                        localTime(refund.madeAt(), "America/Los_Angeles"),
+                        localTime(refund.createdAt(), "America/Los_Angeles"),
                         amount(total, payment(refund.payment())),
                         API,
                         refund.payment());
     }
 
     /** The JSON of a sale's refund, which has the format of version 1 of PayPal's API and a negative amount. */
-    private String ofSale(Refund refund) {
+    private String saleRefundJson(Refund refund) {
         String currency = payment(refund.payment()).currency();
         return """
             {"id":"%s","sale_id":"%s","state":"%s","amount":{"total":"%s","currency":"%s"},"invoice_number":"%s"}\
@@ -370,11 +370,11 @@ public final class StandInPayPal extends StandIn {
 
     private static String amount(long minor, Payment payment) {
         String currency = payment.currency();
-        BigDecimal major = BigDecimal.valueOf(minor, decimals(currency)).setScale(written(currency), RoundingMode.UP);
+        BigDecimal major = BigDecimal.valueOf(minor, decimals(currency)).setScale(wireDecimals(currency), RoundingMode.UP);
         return "{\"currency_code\":\"%s\",\"value\":\"%s\"}".formatted(currency, major.toPlainString());
     }
 
-    private static int written(String currency) {
+    private static int wireDecimals(String currency) {
         return WHOLE_UNITS.contains(currency) ? 0 : decimals(currency);
     }
 

@@ -31,13 +31,13 @@ public final class StandInStripe extends StandIn {
     private final Map<String, String> refusals = new HashMap<>();
     private final Map<String, String> reasons = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
-    private final Map<String, Long> released = new HashMap<>();
+    private final Map<String, Long> uncapturedAmounts = new HashMap<>();
     private final Map<String, Long> overstated = new HashMap<>();
     private final Set<String> failedAttempts = new HashSet<>();
     private @Nullable String shownBalance;
 
     public StandInStripe() throws IOException {
-        super(new Words("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
+        super(new StatusNames("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
         listen();
     }
 
@@ -55,7 +55,7 @@ public final class StandInStripe extends StandIn {
     public Webhook signed(String event) {
         long now = Instant.now().getEpochSecond();
         String signature =
-                Webhook.hexHmac(breaks(Breach.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
+                Webhook.hexHmac(violates(Breach.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
         return new Webhook(Map.of("stripe-signature", "t=" + now + ",v1=" + signature), event);
     }
 
@@ -65,7 +65,7 @@ public final class StandInStripe extends StandIn {
      */
     public synchronized void capturePart(String payment, long captured, long rest, String currency) {
         capture(payment, captured, currency);
-        released.put(payment, rest);
+        uncapturedAmounts.put(payment, rest);
         refundByHand(payment, rest);
     }
 
@@ -132,13 +132,13 @@ public final class StandInStripe extends StandIn {
 
     /** The JSON of a Stripe event with this id about the payment's last refund. */
     public synchronized String event(String id, String type, String payment) {
-        return eventOf(id, type, json(of(payment).getLast()));
+        return eventOf(id, type, json(refundsOf(payment).getLast()));
     }
 
     @Override
     public synchronized List<Long> moved(String payment) {
         return super.moved(payment).stream()
-                .skip(released.containsKey(payment) ? 1 : 0)
+                .skip(uncapturedAmounts.containsKey(payment) ? 1 : 0)
                 .toList();
     }
 
@@ -148,18 +148,18 @@ public final class StandInStripe extends StandIn {
     }
 
     @Override
-    void changed(Refund refund) {
-        announce(number -> eventOf("evt_" + number, "refund.updated", json(refund)));
+    void onRefundChanged(Refund refund) {
+        publishEvent(number -> eventOf("evt_" + number, "refund.updated", json(refund)));
     }
 
     @Override
-    void disputed(Payment payment, String status) {
-        announce(number -> eventOf("evt_" + number, "charge.dispute.updated", dispute(payment)));
+    void onDisputeChanged(Payment payment, String status) {
+        publishEvent(number -> eventOf("evt_" + number, "charge.dispute.updated", dispute(payment)));
     }
 
     @Override
     boolean isAuthenticated(Request request) {
-        return request.header("authorization").startsWith("Bearer sk_test_") && !breaks(Breach.REFUSES_CREDENTIALS);
+        return request.header("authorization").startsWith("Bearer sk_test_") && !violates(Breach.REFUSES_CREDENTIALS);
     }
 
     @Override
@@ -168,7 +168,7 @@ public final class StandInStripe extends StandIn {
         if (!request.isPost()) {
             return null;
         }
-        Map<String, String> fields = Request.form(request.body());
+        Map<String, String> fields = Request.parseForm(request.body());
         return new Order(
                 namedPayment(fields),
                 request.header("idempotency-key"),
@@ -184,7 +184,7 @@ public final class StandInStripe extends StandIn {
             return error(400, "invalid_request_error", refusal);
         }
         if (!payments.containsKey(order.payment())) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
         String invalid = invalidParameter(order);
         if (invalid != null) {
@@ -193,7 +193,7 @@ public final class StandInStripe extends StandIn {
         if (lacksFunds(order)) {
             return error(400, "invalid_request_error", "\"code\":\"balance_insufficient\"");
         }
-        long left = left(order.payment());
+        long left = refundable(order.payment());
         if (left == 0) {
             return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
         }
@@ -205,7 +205,7 @@ public final class StandInStripe extends StandIn {
                     "invalid_request_error",
                     "\"param\":\"amount\",\"message\":\"Refund amount is greater than " + limit + "\"");
         }
-        return make(order);
+        return createRefund(order);
     }
 
     private @Nullable String invalidParameter(Order order) {
@@ -227,7 +227,7 @@ public final class StandInStripe extends StandIn {
     }
 
     @Override
-    Reply accepted(Refund refund) {
+    Reply successReply(Refund refund) {
         return new Reply(200, json(refund));
     }
 
@@ -237,14 +237,14 @@ public final class StandInStripe extends StandIn {
     }
 
     @Override
-    String subject(Request read) {
+    String actionKey(Request read) {
         return read.path().equals("/v1/refunds") ? namedPayment(read.query()) : read.path();
     }
 
     @Override
     Reply read(Request request) {
         String named = namedPayment(request.query());
-        if (request.part(2).equals("balance")) {
+        if (request.pathSegment(2).equals("balance")) {
             return shownBalance == null
                     ? error(
                             403,
@@ -252,25 +252,25 @@ public final class StandInStripe extends StandIn {
                             "\"message\":\"The provided key lacks the permission rak_balance_read\"")
                     : new Reply(200, shownBalance);
         }
-        if (request.part(2).equals("charges")) {
-            return chargeById(request.part(3));
+        if (request.pathSegment(2).equals("charges")) {
+            return chargeById(request.pathSegment(3));
         }
-        if (request.part(2).equals("refunds")) {
-            return request.part(3).isEmpty()
+        if (request.pathSegment(2).equals("refunds")) {
+            return request.pathSegment(3).isEmpty()
                     ? refundsPage(named, request)
-                    : shown(request.part(3)).map(this::accepted).orElse(error(Refusal.NOT_FOUND));
+                    : findRefund(request.pathSegment(3)).map(this::successReply).orElse(error(CommonError.NOT_FOUND));
         }
-        Payment payment = payments.get(named + request.part(3));
-        if (payment == null || isCharge(request.part(3))) {
-            return error(Refusal.NOT_FOUND);
+        Payment payment = payments.get(named + request.pathSegment(3));
+        if (payment == null || isCharge(request.pathSegment(3))) {
+            return error(CommonError.NOT_FOUND);
         }
-        return request.part(2).equals("disputes")
+        return request.pathSegment(2).equals("disputes")
                 ? list(List.of(dispute(payment)), false)
                 : intent(payment, "latest_charge".equals(request.query().get("expand[]")));
     }
 
     @Override
-    Reply error(Refusal refusal) {
+    Reply error(CommonError refusal) {
         return switch (refusal) {
             case UNAUTHENTICATED -> error(401, "invalid_request_error", "\"message\":\"Invalid API Key provided\"");
             case RATE_LIMITED -> error(429, "invalid_request_error", "\"code\":\"rate_limit\"");
@@ -284,7 +284,7 @@ public final class StandInStripe extends StandIn {
     private Reply refundsPage(String payment, Request request) {
         String after = request.query().get("starting_after");
         int limit = Integer.parseInt(request.query().getOrDefault("limit", "10"));
-        List<Refund> rest = listed(payment).stream()
+        List<Refund> rest = listRefunds(payment).stream()
                 .dropWhile(refund -> after != null && !refund.id().equals(after))
                 .skip(after == null ? 0 : 1)
                 .toList();
@@ -320,12 +320,12 @@ public final class StandInStripe extends StandIn {
                     id, intentOf(payment), currency(payment), payment(payment).captured()));
         }
         Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
-        return payment == null ? error(Refusal.NOT_FOUND) : new Reply(200, charge(payment));
+        return payment == null ? error(CommonError.NOT_FOUND) : new Reply(200, charge(payment));
     }
 
     private String charge(Payment payment) {
         String id = payment.id();
-        long rest = released.getOrDefault(id, 0L);
+        long rest = uncapturedAmounts.getOrDefault(id, 0L);
         return """
             {"id":"%s","object":"charge","status":"succeeded","payment_intent":%s,"currency":"%s","amount":%s,\
             "amount_captured":%s,"amount_refunded":%s,"disputed":%s,%s"application_fee_amount":%s}\
@@ -372,9 +372,9 @@ public final class StandInStripe extends StandIn {
                 .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
                 .collect(Collectors.joining(",", "{", "}"));
         // Only another system's refund shows its time and its balance transaction.
-        String dated = refund.references().equals(OF_OTHER_SYSTEM)
+        String dated = refund.references().equals(OTHER_SYSTEMS_REFERENCES)
                 ? "\"created\":%s,\"balance_transaction\":\"txn_%s\","
-                        .formatted(refund.madeAt().getEpochSecond(), refund.id())
+                        .formatted(refund.createdAt().getEpochSecond(), refund.id())
                 : "";
         return """
             {"id":"%s","object":"refund","amount":%s,"currency":"%s","payment_intent":%s,"charge":"%s","metadata":%s,\
@@ -387,11 +387,11 @@ public final class StandInStripe extends StandIn {
                         chargeOf(refund.payment()),
                         metadata,
                         dated,
-                        explanation(refund),
+                        statusDetails(refund),
                         refund.status());
     }
 
-    private String explanation(Refund refund) {
+    private String statusDetails(Refund refund) {
         String reason = reasons.get(refund.payment());
         return switch (refund.status()) {
             case "requires_action" -> ASKS_FOR_BANK_DETAILS;

@@ -43,7 +43,7 @@ public final class StandInTapPay extends StandInWithoutKeys {
 
     @Override
     boolean isAuthenticated(Request request) {
-        return !breaks(Breach.REFUSES_CREDENTIALS)
+        return !violates(Breach.REFUSES_CREDENTIALS)
                 && request.isPost()
                 && request.header("x-api-key").equals(PARTNER_KEY)
                 && request.json().path("partner_key").asText().equals(PARTNER_KEY);
@@ -73,16 +73,16 @@ public final class StandInTapPay extends StandInWithoutKeys {
             return error(5, "The bank_refund_id has a wrong form");
         }
         if (!payments.containsKey(order.payment())) {
-            return error(Refusal.NOT_FOUND);
+            return error(CommonError.NOT_FOUND);
         }
-        if (!key.isEmpty() && usedKeys.contains(key) && !breaks(Breach.IGNORES_KEYS)) {
-            return error(Refusal.KEY_IN_USE);
+        if (!key.isEmpty() && usedKeys.contains(key) && !violates(Breach.IGNORES_KEYS)) {
+            return error(CommonError.KEY_IN_USE);
         }
         if (!isCaptured(order.payment())) {
             usedKeys.add(key);
             return new Reply(200, "{\"status\":10024,\"msg\":\"Not captured yet\",\"refund_id\":\"DRrefused\"}");
         }
-        long left = left(order.payment());
+        long left = refundable(order.payment());
         long amount = order.amount() == ALL_THAT_IS_LEFT ? left : order.amount();
         if (amount <= 0 || left <= 0) {
             return error(10050, "The amount is out of range");
@@ -91,11 +91,11 @@ public final class StandInTapPay extends StandInWithoutKeys {
             return error(10051, "The amount is more than is left");
         }
         usedKeys.add(key);
-        return make(new Order(order.payment(), "", amount, "", order.references()));
+        return createRefund(new Order(order.payment(), "", amount, "", order.references()));
     }
 
     @Override
-    Reply accepted(Refund refund) {
+    Reply successReply(Refund refund) {
         return new Reply(200, """
             {"status":0,"msg":"Success","refund_id":"%s","refund_amount":%s,"currency":"%s","is_captured":true}\
             """.formatted(
@@ -118,7 +118,7 @@ public final class StandInTapPay extends StandInWithoutKeys {
     }
 
     @Override
-    Reply error(Refusal refusal) {
+    Reply error(CommonError refusal) {
         return switch (refusal) {
             case UNAUTHENTICATED -> error(80, "The partner key is not valid");
             case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST -> error(6002, "The bank_refund_id was used before");
@@ -128,8 +128,8 @@ public final class StandInTapPay extends StandInWithoutKeys {
     }
 
     private String json(Payment payment) {
-        long refunded = visible(payment.id()).stream()
-                .filter(this::hasMoved)
+        long refunded = visibleRefunds(payment.id()).stream()
+                .filter(this::isPaidOrPending)
                 .mapToLong(Refund::amount)
                 .sum();
         return """

@@ -25,16 +25,16 @@ public abstract class StandInWithoutKeys extends StandIn {
     static final String PAID = "paid";
     static final long CENTS = 100;
 
-    private final boolean pends;
+    private final boolean hasPendingRefunds;
     private final Set<String> uncaptured = new HashSet<>();
     private Duration pendingFor = Duration.ofSeconds(1);
     private Duration visibleAfter = Duration.ZERO;
     private Instant lockedUntil = Instant.EPOCH;
 
-    /** {@code pends}: whether a refund is pending until the provider's next batch. */
-    StandInWithoutKeys(boolean pends) throws IOException {
-        super(new Words(PAID, List.of("cancelled")), Duration.ZERO);
-        this.pends = pends;
+    /** {@code hasPendingRefunds}: whether a refund is pending until the provider's next batch. */
+    StandInWithoutKeys(boolean hasPendingRefunds) throws IOException {
+        super(new StatusNames(PAID, List.of("cancelled")), Duration.ZERO);
+        this.hasPendingRefunds = hasPendingRefunds;
     }
 
     /** Adds a payment that is authorised. It cannot be refunded until {@link #capture} is called for it. */
@@ -78,7 +78,7 @@ public abstract class StandInWithoutKeys extends StandIn {
     }
 
     @Override
-    final synchronized @Nullable Reply lockedOut() {
+    final synchronized @Nullable Reply replyIfLockedOut() {
         return now().isBefore(lockedUntil) ? lockOutReply() : null;
     }
 
@@ -87,19 +87,19 @@ public abstract class StandInWithoutKeys extends StandIn {
     }
 
     /** The refunds that a read shows now, the oldest first. Cancelled ones are among them. */
-    final List<Refund> visible(String payment) {
-        return listed(payment).reversed().stream()
-                .filter(refund -> !now().isBefore(refund.madeAt().plus(visibleAfter)))
+    final List<Refund> visibleRefunds(String payment) {
+        return listRefunds(payment).reversed().stream()
+                .filter(refund -> !now().isBefore(refund.createdAt().plus(visibleAfter)))
                 .map(refund -> refund.status().equals(PENDING)
-                                && !now().isBefore(refund.madeAt().plus(pendingFor))
-                        ? refund.as(PAID)
+                                && !now().isBefore(refund.createdAt().plus(pendingFor))
+                        ? refund.withStatus(PAID)
                         : refund)
                 .toList();
     }
 
     @Override
-    final String usualStatus() {
-        return pends ? PENDING : PAID;
+    final String initialStatus() {
+        return hasPendingRefunds ? PENDING : PAID;
     }
 
     @Override
@@ -113,12 +113,12 @@ public abstract class StandInWithoutKeys extends StandIn {
     }
 
     @Override
-    final void changed(Refund refund) {
+    final void onRefundChanged(Refund refund) {
         // These providers send no webhooks.
     }
 
     @Override
-    final void disputed(Payment payment, String status) {
+    final void onDisputeChanged(Payment payment, String status) {
         // These providers send no webhooks.
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.fault;
 
 import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Book.Changed;
+import dev.refundfence.ledger.book.Book.ChangeResult;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.LedgerTransactions.Busy;
 import dev.refundfence.sql.CommitUnknownException;
@@ -26,24 +26,24 @@ class DelayedChanges implements DisposableBean {
     private static final long RETRY_MILLIS = 1_000;
 
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("later-turns").daemon().factory());
+            Thread.ofPlatform().name("delayed-changes").daemon().factory());
     private final Book book;
 
     DelayedChanges(Book book) {
         this.book = book;
     }
 
-    void after(long millis, EntryKey refund, Function<Book, Changed> turn) {
+    void schedule(long millis, EntryKey refund, Function<Book, ChangeResult> change) {
         // The task logs its own failures, so the future is not needed.
-        Future<?> unused = scheduler.schedule(() -> take(refund, turn), millis, TimeUnit.MILLISECONDS);
+        Future<?> unused = scheduler.schedule(() -> applyChange(refund, change), millis, TimeUnit.MILLISECONDS);
     }
 
-    private void take(EntryKey refund, Function<Book, Changed> turn) {
+    private void applyChange(EntryKey refund, Function<Book, ChangeResult> change) {
         try {
-            LOG.info("delayed change of {}: {}", refund, turn.apply(book));
-        } catch (Busy | DatabaseFailedException | CommitUnknownException away) {
-            LOG.warn("delayed change of {} will be retried: {}", refund, away.getMessage());
-            after(RETRY_MILLIS, refund, turn);
+            LOG.info("delayed change of {}: {}", refund, change.apply(book));
+        } catch (Busy | DatabaseFailedException | CommitUnknownException outage) {
+            LOG.warn("delayed change of {} will be retried: {}", refund, outage.getMessage());
+            schedule(RETRY_MILLIS, refund, change);
         } catch (RuntimeException unplanned) {
             LOG.error("delayed change of {} failed", refund, unplanned);
         }

@@ -13,7 +13,7 @@ final class Fault {
 
     final FaultKind kind;
     final Moment moment;
-    final FaultBody body;
+    final FaultSpec spec;
 
     private final long seed;
 
@@ -24,27 +24,27 @@ final class Fault {
     private long requests;
     private long injected;
 
-    /** {@code body} is already validated. {@code seed} is used by this fault alone. */
-    Fault(FaultKind kind, Moment moment, FaultBody body, long seed) {
+    /** {@code spec} is already validated. {@code seed} is used by this fault alone. */
+    Fault(FaultKind kind, Moment moment, FaultSpec spec, long seed) {
         this.kind = kind;
         this.moment = moment;
-        this.body = body;
+        this.spec = spec;
         this.seed = seed;
     }
 
     /** The duration in milliseconds; 0 if not given. */
     long ms() {
-        return Objects.requireNonNullElse(body.ms(), 0L);
+        return Objects.requireNonNullElse(spec.ms(), 0L);
     }
 
     /** The error added to a reported amount, in minor units. */
     long byMinor() {
-        return Objects.requireNonNullElse(body.byMinor(), 1L);
+        return Objects.requireNonNullElse(spec.byMinor(), 1L);
     }
 
     /** How a pending refund ends. */
     Ending end() {
-        return "failed".equals(body.end()) ? Ending.FAILED : Ending.OK;
+        return "failed".equals(spec.end()) ? Ending.FAILED : Ending.OK;
     }
 
     synchronized long injected() {
@@ -53,7 +53,7 @@ final class Fault {
 
     /** Whether to inject the fault into this request. Call it once per request, because it updates the counters. */
     synchronized boolean applies(Target target) {
-        boolean isUsedUp = body.times() != null && injected >= body.times();
+        boolean isUsedUp = spec.times() != null && injected >= spec.times();
         if (isUsedUp || !selects(target)) {
             return false;
         }
@@ -62,15 +62,15 @@ final class Fault {
     }
 
     private boolean selects(Target target) {
-        if (body.every() != null) {
-            return !target.replay() && ++requests % body.every() == 0;
+        if (spec.every() != null) {
+            return !target.replay() && ++requests % spec.every() == 0;
         }
-        if (body.probability() != null) {
-            return draw(target.key() + "/" + target.refTx()) < body.probability();
+        if (spec.probability() != null) {
+            return draw(target.key() + "/" + target.refTx()) < spec.probability();
         }
-        return body.forKey() != null
-                ? body.forKey().equals(target.key())
-                : Objects.equals(body.forRefTx(), target.refTx());
+        return spec.forKey() != null
+                ? spec.forKey().equals(target.key())
+                : Objects.equals(spec.forRefTx(), target.refTx());
     }
 
     private double draw(String request) {

@@ -52,12 +52,12 @@ enum FaultKind {
         this.inLookUps = inLookUps;
     }
 
-    static List<String> words() {
-        return Arrays.stream(values()).map(FaultKind::word).toList();
+    static List<String> jsonNames() {
+        return Arrays.stream(values()).map(FaultKind::jsonName).toList();
     }
 
     /** The fault's name in a plan's JSON, such as {@code cut_reply}. */
-    String word() {
+    String jsonName() {
         return name().toLowerCase(Locale.ROOT);
     }
 

@@ -16,12 +16,12 @@ final class FaultParser {
     private static final long MAX_MS = 3_600_000;
     private static final long MAX_AMOUNT = 1_000_000_000_000_000L;
 
-    private final FaultBody body;
+    private final FaultSpec spec;
     private final String path;
 
     /** {@code path} is the fault's place in the plan, such as {@code faults[0]}, for error messages. */
-    FaultParser(FaultBody body, String path) {
-        this.body = body;
+    FaultParser(FaultSpec spec, String path) {
+        this.spec = spec;
         this.path = path;
     }
 
@@ -31,61 +31,61 @@ final class FaultParser {
      */
     Fault parse(long seed) {
         FaultKind kind = Stream.of(FaultKind.values())
-                .filter(known -> known.word().equals(body.kind()))
+                .filter(known -> known.jsonName().equals(spec.kind()))
                 .findFirst()
-                .orElseThrow(() -> invalid("do", "one of " + String.join(", ", FaultKind.words())));
-        Moment moment = switch (Objects.requireNonNullElse(body.on(), "refund")) {
+                .orElseThrow(() -> invalid("do", "one of " + String.join(", ", FaultKind.jsonNames())));
+        Moment moment = switch (Objects.requireNonNullElse(spec.on(), "refund")) {
             case "refund" -> kind.inRefunds;
             case "look_up" -> kind.inLookUps;
             default -> throw invalid("on", "refund (the default) or look_up");
         };
         if (moment == null) {
-            throw invalid("on", "left out: " + kind.word() + " applies only to refunds");
+            throw invalid("on", "left out: " + kind.jsonName() + " applies only to refunds");
         }
         checkSelection();
         checkOptions(kind);
-        return new Fault(kind, moment, body, seed);
+        return new Fault(kind, moment, spec, seed);
     }
 
     private void checkSelection() {
         List<@Nullable Object> selectors =
-                Arrays.asList(body.forKey(), body.forRefTx(), body.probability(), body.every());
+                Arrays.asList(spec.forKey(), spec.forRefTx(), spec.probability(), spec.every());
         if (selectors.stream().filter(Objects::nonNull).count() != 1) {
             throw StrictJson.invalid(path + " must have exactly one of for_key, for_ref_tx, probability and every");
         }
-        if (body.forKey() != null) {
-            StrictJson.name(path + ".for_key", body.forKey());
+        if (spec.forKey() != null) {
+            StrictJson.name(path + ".for_key", spec.forKey());
         }
-        if (body.forRefTx() != null) {
-            StrictJson.name(path + ".for_ref_tx", body.forRefTx());
+        if (spec.forRefTx() != null) {
+            StrictJson.name(path + ".for_ref_tx", spec.forRefTx());
         }
-        if (body.probability() != null && !(body.probability() > 0 && body.probability() <= 1)) {
+        if (spec.probability() != null && !(spec.probability() > 0 && spec.probability() <= 1)) {
             throw invalid("probability", "above 0 and at most 1");
         }
-        if (body.every() != null && "look_up".equals(body.on())) {
+        if (spec.every() != null && "look_up".equals(spec.on())) {
             throw invalid("every", "left out on look_up, where nothing is executed");
         }
-        checkRange("every", body.every(), 1, Long.MAX_VALUE);
-        checkRange("times", body.times(), 1, Long.MAX_VALUE);
+        checkRange("every", spec.every(), 1, Long.MAX_VALUE);
+        checkRange("times", spec.times(), 1, Long.MAX_VALUE);
     }
 
     private void checkOptions(FaultKind kind) {
-        checkAllowed("ms", body.ms(), kind, kind.allowsMs());
-        checkAllowed("end", body.end(), kind, kind == FaultKind.PEND);
-        checkAllowed("by_minor", body.byMinor(), kind, kind == FaultKind.WRONG_AMOUNT);
-        if (kind.needsMs() && body.ms() == null) {
+        checkAllowed("ms", spec.ms(), kind, kind.allowsMs());
+        checkAllowed("end", spec.end(), kind, kind == FaultKind.PEND);
+        checkAllowed("by_minor", spec.byMinor(), kind, kind == FaultKind.WRONG_AMOUNT);
+        if (kind.needsMs() && spec.ms() == null) {
             throw invalid("ms", "given: how many milliseconds");
         }
-        checkRange("ms", body.ms(), 0, MAX_MS);
-        checkRange("by_minor", body.byMinor(), -MAX_AMOUNT, MAX_AMOUNT);
-        if (body.end() != null && !Set.of("ok", "failed").contains(body.end())) {
+        checkRange("ms", spec.ms(), 0, MAX_MS);
+        checkRange("by_minor", spec.byMinor(), -MAX_AMOUNT, MAX_AMOUNT);
+        if (spec.end() != null && !Set.of("ok", "failed").contains(spec.end())) {
             throw invalid("end", "ok or failed");
         }
     }
 
     private void checkAllowed(String field, @Nullable Object value, FaultKind kind, boolean isAllowed) {
         if (value != null && !isAllowed) {
-            throw invalid(field, "left out: " + kind.word() + " has none");
+            throw invalid(field, "left out: " + kind.jsonName() + " has none");
         }
     }
 

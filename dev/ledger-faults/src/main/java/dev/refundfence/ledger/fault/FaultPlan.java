@@ -35,31 +35,31 @@ class FaultPlan {
     // The keys of the refunds that are hidden from look-ups, and until when.
     private final Map<String, Instant> hidden = new ConcurrentHashMap<>();
     private final Clock clock;
-    private volatile Plan now = new Plan(0, List.of(), new CountDownLatch(1));
+    private volatile Plan active = new Plan(0, List.of(), new CountDownLatch(1));
 
     FaultPlan(Clock clock) {
         this.clock = clock;
     }
 
-    /** {@code over} is released when the plan is replaced, which ends its delays. */
-    private record Plan(long seed, List<Fault> faults, CountDownLatch over) {}
+    /** {@code replaced} is released when the plan is replaced, which ends its delays. */
+    private record Plan(long seed, List<Fault> faults, CountDownLatch replaced) {}
 
     /**
      * The plan as the HTTP API returns it.
      *
      * @param seed the seed of the random choices; the same plan and seed affect the same requests
      */
-    record Shown(long seed, List<ShownFault> faults) {}
+    record PlanResponse(long seed, List<FaultResponse> faults) {}
 
     /**
      * One fault as the HTTP API returns it.
      *
-     * @param struck how often it was injected under this plan
+     * @param injected how often it was injected under this plan
      */
-    record ShownFault(@JsonUnwrapped FaultBody fault, long struck) {}
+    record FaultResponse(@JsonUnwrapped FaultSpec fault, long injected) {}
 
     /** Replaces the plan and resets the counts. */
-    Shown replace(PlanBody body) {
+    PlanResponse replace(PlanBody body) {
         if (body.faults.size() > MAX_FAULTS) {
             throw StrictJson.invalid("the field faults must have at most " + MAX_FAULTS + " entries");
         }
@@ -68,20 +68,20 @@ class FaultPlan {
         List<Fault> faults = IntStream.range(0, body.faults.size())
                 .mapToObj(i -> new FaultParser(body.faults.get(i), "faults[" + i + "]").parse(seed * MAX_FAULTS + i))
                 .toList();
-        Plan before = now;
-        now = new Plan(seed, faults, new CountDownLatch(1));
-        before.over().countDown();
+        Plan before = active;
+        active = new Plan(seed, faults, new CountDownLatch(1));
+        before.replaced().countDown();
         hidden.clear();
         LOG.info("Faults: {}, seed {}", faults.size(), seed);
-        return shown();
+        return toResponse();
     }
 
-    Shown shown() {
-        Plan plan = now;
-        return new Shown(
+    PlanResponse toResponse() {
+        Plan plan = active;
+        return new PlanResponse(
                 plan.seed(),
                 plan.faults().stream()
-                        .map(fault -> new ShownFault(fault.body, fault.injected()))
+                        .map(fault -> new FaultResponse(fault.spec, fault.injected()))
                         .toList());
     }
 
@@ -90,16 +90,16 @@ class FaultPlan {
      * the later ones are not counted as injected.
      */
     Stream<Fault> toInject(Moment moment, Target target) {
-        return now.faults().stream().filter(fault -> fault.moment == moment).filter(fault -> fault.applies(target));
+        return active.faults().stream().filter(fault -> fault.moment == moment).filter(fault -> fault.applies(target));
     }
 
     /** Waits for the fault's duration, or until its plan is replaced. No lock or database connection is held meanwhile. */
     void pause(Fault fault) {
-        Plan plan = now;
+        Plan plan = active;
         // The fault may be from a plan that was just replaced. The current plan's latch would not end its delay.
         if (plan.faults().contains(fault)) {
             try {
-                var unused = plan.over().await(fault.ms(), TimeUnit.MILLISECONDS);
+                var unused = plan.replaced().await(fault.ms(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }
@@ -111,7 +111,7 @@ class FaultPlan {
         hidden.put(key, ms == null ? Instant.MAX : clock.instant().plusMillis(ms));
     }
 
-    boolean hides(String key) {
+    boolean isHidden(String key) {
         return hidden.getOrDefault(key, Instant.MIN).isAfter(clock.instant());
     }
 
@@ -124,6 +124,6 @@ class FaultPlan {
 
         @JsonProperty
         @JsonSetter(nulls = Nulls.FAIL, contentNulls = Nulls.FAIL)
-        List<FaultBody> faults = List.of();
+        List<FaultSpec> faults = List.of();
     }
 }

@@ -5,9 +5,9 @@ import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.http.StrictQuery;
-import dev.refundfence.ledger.book.Answer;
+import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.Book;
-import dev.refundfence.ledger.book.Book.Changed;
+import dev.refundfence.ledger.book.Book.ChangeResult;
 import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.fault.FaultPlan.PlanBody;
@@ -46,10 +46,10 @@ class FaultsController implements WebMvcConfigurer {
     /**
      * The result of a forced status change.
      *
-     * @param made whether the status changed
+     * @param applied whether the status changed
      * @param answer the refund afterwards
      */
-    record Turned(boolean made, Answer answer) {}
+    record StatusChangeResponse(boolean applied, EntryResult answer) {}
 
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
@@ -57,13 +57,13 @@ class FaultsController implements WebMvcConfigurer {
     }
 
     @PutMapping
-    FaultPlan.Shown set(HttpServletRequest request) {
+    FaultPlan.PlanResponse set(HttpServletRequest request) {
         return plan.replace(RequestReader.readBody(request, PlanBody.class));
     }
 
     @GetMapping
-    FaultPlan.Shown show() {
-        return plan.shown();
+    FaultPlan.PlanResponse show() {
+        return plan.toResponse();
     }
 
     @GetMapping("/movements")
@@ -73,20 +73,20 @@ class FaultsController implements WebMvcConfigurer {
         return new Movements(moved.totals(key, refTx));
     }
 
-    @PostMapping("/turns")
-    Turned turn(HttpServletRequest request) {
-        TurnBody body = RequestReader.readBody(request, TurnBody.class);
+    @PostMapping("/status-changes")
+    StatusChangeResponse changeStatus(HttpServletRequest request) {
+        StatusChangeBody body = RequestReader.readBody(request, StatusChangeBody.class);
         EntryKey refund = new EntryKey(body.scope(), body.txId());
-        Changed changed = switch (body.turn()) {
+        ChangeResult changed = switch (body.change()) {
             case "ok" -> book.finish(refund, Ending.OK);
             case "failed" -> book.finish(refund, Ending.FAILED);
             case "return" -> book.returnRefund(refund);
-            default -> throw StrictJson.invalid("the field turn must be ok, failed or return");
+            default -> throw StrictJson.invalid("the field change must be ok, failed or return");
         };
         return switch (changed) {
-            case Changed.Made made -> new Turned(true, made.answer());
-            case Changed.NotMade not -> new Turned(false, not.answer());
-            case Changed.NoSuchRefund none ->
+            case ChangeResult.Applied made -> new StatusChangeResponse(true, made.answer());
+            case ChangeResult.NotApplied not -> new StatusChangeResponse(false, not.answer());
+            case ChangeResult.NoSuchRefund none ->
                 throw new ProblemException(
                         RequestProblem.NOT_FOUND, "the client " + body.scope() + " has no refund " + body.txId());
         };
@@ -97,7 +97,7 @@ class FaultsController implements WebMvcConfigurer {
      *
      * @param scope its client
      * @param txId its key
-     * @param turn {@code ok} or {@code failed} for one that is pending, {@code return} for one that is booked
+     * @param change {@code ok} or {@code failed} for one that is pending, {@code return} for one that is booked
      */
-    record TurnBody(String scope, String txId, String turn) {}
+    record StatusChangeBody(String scope, String txId, String change) {}
 }

@@ -22,27 +22,27 @@ class FaultyExecutions implements Function<Order, Execution> {
     private final FaultPlan plan;
     private final Book book;
     private final FaultyWebhookSender webhooks;
-    private final ForgottenKeys forgotten;
+    private final ExpiringKeys expiringKeys;
 
-    FaultyExecutions(FaultPlan plan, Book book, FaultyWebhookSender webhooks, ForgottenKeys forgotten) {
+    FaultyExecutions(FaultPlan plan, Book book, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys) {
         this.plan = plan;
         this.book = book;
         this.webhooks = webhooks;
-        this.forgotten = forgotten;
+        this.expiringKeys = expiringKeys;
     }
 
     @Override
     public Execution apply(Order order) {
-        return order instanceof Order.Refund refund ? of(refund) : Execution.AT_ONCE;
+        return order instanceof Order.Refund refund ? injectIntoRefund(refund) : Execution.AT_ONCE;
     }
 
-    private Execution of(Order.Refund refund) {
+    private Execution injectIntoRefund(Order.Refund refund) {
         EntryKey key = refund.key();
-        forgotten.expireIfDue(key);
+        expiringKeys.expireIfDue(key);
         Target target = new Target(key.txId(), refund.refTx(), book.find(key).isPresent());
         plan.toInject(Moment.REQUEST, target).forEach(this::inject);
-        Optional<Fault> pending = target.replay() ? Optional.empty() : prepare(key.txId(), target);
-        new CurrentRefund(key, pending).keep();
+        Optional<Fault> pending = target.replay() ? Optional.empty() : injectIntoNewKey(key.txId(), target);
+        new CurrentRefund(key, pending).storeInRequest();
         return pending.isPresent() ? Execution.PENDING : Execution.AT_ONCE;
     }
 
@@ -55,17 +55,17 @@ class FaultyExecutions implements Function<Order, Execution> {
     }
 
     /** Applies the faults for a new key. Returns the one that makes the refund pending, if any. */
-    private Optional<Fault> prepare(String key, Target target) {
-        List<Fault> struck = plan.toInject(Moment.EXECUTION, target).toList();
-        for (Fault fault : struck) {
+    private Optional<Fault> injectIntoNewKey(String key, Target target) {
+        List<Fault> faults = plan.toInject(Moment.EXECUTION, target).toList();
+        for (Fault fault : faults) {
             switch (fault.kind) {
-                case HIDE -> plan.hide(key, fault.body.ms());
+                case HIDE -> plan.hide(key, fault.spec.ms());
                 case PEND -> {}
-                case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER -> webhooks.choose(key, fault.kind);
+                case WEBHOOK_FIRST, WEBHOOK_TWICE, WEBHOOK_LATE, WEBHOOK_NEVER -> webhooks.setFault(key, fault.kind);
                 default -> throw new IllegalStateException("not an execution fault: " + fault.kind);
             }
         }
-        return struck.stream().filter(fault -> fault.kind == FaultKind.PEND).findFirst();
+        return faults.stream().filter(fault -> fault.kind == FaultKind.PEND).findFirst();
     }
 
     /**
@@ -78,7 +78,7 @@ class FaultyExecutions implements Function<Order, Execution> {
 
         private static final String ATTRIBUTE = CurrentRefund.class.getName();
 
-        void keep() {
+        void storeInRequest() {
             RequestContextHolder.currentRequestAttributes()
                     .setAttribute(ATTRIBUTE, this, RequestAttributes.SCOPE_REQUEST);
         }

@@ -2,7 +2,7 @@ package dev.refundfence.ledger.fault;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.ledger.book.Answer;
+import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.Status;
 import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
@@ -31,19 +31,19 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
 
     private final FaultPlan plan;
     private final FaultyWebhookSender webhooks;
-    private final ForgottenKeys forgotten;
-    private final DelayedChanges later;
+    private final ExpiringKeys expiringKeys;
+    private final DelayedChanges delayedChanges;
 
-    FaultyReplies(FaultPlan plan, FaultyWebhookSender webhooks, ForgottenKeys forgotten, DelayedChanges later) {
+    FaultyReplies(FaultPlan plan, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys, DelayedChanges delayedChanges) {
         this.plan = plan;
         this.webhooks = webhooks;
-        this.forgotten = forgotten;
-        this.later = later;
+        this.expiringKeys = expiringKeys;
+        this.delayedChanges = delayedChanges;
     }
 
     @Override
     public boolean supports(MethodParameter answered, Class<? extends HttpMessageConverter<?>> converter) {
-        return answered.getParameterType() == Answer.class || answered.getParameterType() == Page.class;
+        return answered.getParameterType() == EntryResult.class || answered.getParameterType() == Page.class;
     }
 
     @Override
@@ -57,8 +57,8 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         HttpServletRequest http = ((ServletServerHttpRequest) request).getServletRequest();
         return switch (body) {
             case Page page -> onLookUp(page, http);
-            case Answer answer when !http.getMethod().equals("POST") -> onLookUp(answer, http);
-            case Answer answer -> {
+            case EntryResult answer when !http.getMethod().equals("POST") -> onLookUp(answer, http);
+            case EntryResult answer -> {
                 Optional<CurrentRefund> refund = CurrentRefund.current();
                 yield refund.isEmpty() ? answer : onRefundReply(answer, refund.get(), http);
             }
@@ -66,7 +66,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         };
     }
 
-    private Answer onRefundReply(Answer answer, CurrentRefund refund, HttpServletRequest request) {
+    private EntryResult onRefundReply(EntryResult answer, CurrentRefund refund, HttpServletRequest request) {
         Target target = new Target(answer.txId(), answer.refTx(), answer.replayed());
         if (!answer.replayed()) {
             onExecuted(answer, refund, target);
@@ -76,24 +76,24 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         return withWrongAmount(answer, Moment.REPLY_TEXT, target);
     }
 
-    private void onExecuted(Answer answer, CurrentRefund refund, Target target) {
+    private void onExecuted(EntryResult answer, CurrentRefund refund, Target target) {
         Optional<Fault> ends = refund.pending()
                 .filter(pending -> answer.status() == Status.PENDING)
-                // Without a duration it stays pending until POST /ledger/_faults/turns ends it.
-                .filter(pending -> pending.body.ms() != null);
+                // Without a duration it stays pending until POST /ledger/_faults/status-changes ends it.
+                .filter(pending -> pending.spec.ms() != null);
         ends.ifPresent(pending ->
-                later.after(pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
+                delayedChanges.schedule(pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
         plan.toInject(Moment.EXECUTED, target).forEach(fault -> {
             switch (fault.kind) {
-                case RETURN -> later.after(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
-                case FORGET_KEY -> forgotten.forget(refund.refund(), fault.body.ms());
+                case RETURN -> delayedChanges.schedule(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
+                case FORGET_KEY -> expiringKeys.expireAfter(refund.refund(), fault.spec.ms());
                 default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind);
             }
         });
     }
 
-    private Answer onLookUp(Answer answer, HttpServletRequest request) {
-        if (plan.hides(answer.txId())) {
+    private EntryResult onLookUp(EntryResult answer, HttpServletRequest request) {
+        if (plan.isHidden(answer.txId())) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "this client has no transaction " + answer.txId());
         }
         Target target = new Target(answer.txId(), answer.refTx(), true);
@@ -102,15 +102,15 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     }
 
     private Page onLookUp(Page page, HttpServletRequest request) {
-        inject(Moment.LOOK_UP, new Target(null, debit(request), true), request);
-        List<Answer> items = page.items().stream()
-                .filter(item -> !plan.hides(item.txId()))
+        inject(Moment.LOOK_UP, new Target(null, debitInPath(request), true), request);
+        List<EntryResult> items = page.items().stream()
+                .filter(item -> !plan.isHidden(item.txId()))
                 .map(item -> withWrongAmount(item, Moment.LOOK_UP_TEXT, new Target(item.txId(), item.refTx(), true)))
                 .toList();
         return new Page(items, page.nextCursor());
     }
 
-    private static @Nullable String debit(HttpServletRequest request) {
+    private static @Nullable String debitInPath(HttpServletRequest request) {
         return request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
                 ? (String) variables.get("tx")
                 : null;
@@ -129,12 +129,12 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
         });
     }
 
-    private Answer withWrongAmount(Answer answer, Moment moment, Target target) {
+    private EntryResult withWrongAmount(EntryResult answer, Moment moment, Target target) {
         // Only wrong_amount faults exist at these moments. If several apply, their errors add up.
         long by = plan.toInject(moment, target).mapToLong(Fault::byMinor).sum();
         return by == 0
                 ? answer
-                : new Answer(
+                : new EntryResult(
                         answer.op(),
                         answer.status(),
                         answer.txId(),

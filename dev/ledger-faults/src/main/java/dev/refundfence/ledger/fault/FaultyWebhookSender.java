@@ -34,7 +34,7 @@ class FaultyWebhookSender implements WebhookSender {
      * Sets the fault for this refund's webhooks. Call it before the refund is booked, because its event may be sent as
      * soon as the booking commits.
      */
-    void choose(String key, FaultKind fault) {
+    void setFault(String key, FaultKind fault) {
         if (fault == FaultKind.WEBHOOK_FIRST) {
             awaited.put(key, new CountDownLatch(1));
         } else {
@@ -80,7 +80,7 @@ class FaultyWebhookSender implements WebhookSender {
             }
             // Failing the first try lets later events overtake this one.
             case WEBHOOK_LATE ->
-                event.tries() == 1 ? new Failed("held back by a fault on request") : real.send(webhook, event);
+                event.tries() == 1 ? new Failed("held back by an injected fault") : real.send(webhook, event);
             default -> throw new IllegalStateException("not a webhook fault: " + fault.get());
         };
     }

@@ -15,13 +15,13 @@ final class InjectedResponse extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final String HTML =
+    private static final String BAD_GATEWAY_PAGE =
             "<html><head><title>502 Bad Gateway</title></head><body><h1>502 Bad Gateway</h1></body></html>";
 
     private final transient ResponseEntity<String> answer;
 
     private InjectedResponse(ResponseEntity<String> answer) {
-        super("a fault on request");
+        super("an injected fault");
         this.answer = answer;
     }
 
@@ -42,7 +42,7 @@ final class InjectedResponse extends RuntimeException {
     static InjectedResponse badGateway() {
         return new InjectedResponse(ResponseEntity.status(HttpStatus.BAD_GATEWAY)
                 .contentType(MediaType.TEXT_HTML)
-                .body(HTML));
+                .body(BAD_GATEWAY_PAGE));
     }
 
     private static String problem(HttpStatus status, String code) {

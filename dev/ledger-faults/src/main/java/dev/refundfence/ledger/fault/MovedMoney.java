@@ -24,7 +24,7 @@ class MovedMoney {
 
     private static final String RETURN = "RETURN";
     private static final Condition RETURNED = WALLET_TX.STATUS.eq(Status.RETURNED.name());
-    private static final Condition DONE = WALLET_TX.STATUS.eq(Status.OK.name()).or(RETURNED);
+    private static final Condition WAS_BOOKED = WALLET_TX.STATUS.eq(Status.OK.name()).or(RETURNED);
     private static final Field<Long> AMOUNT = DSL.when(
                     WALLET_TX.OP.eq(Op.DEBIT.name()).or(RETURNED), WALLET_TX.AMOUNT_MINOR)
             .otherwise(WALLET_TX.REFUNDED_MINOR);
@@ -51,9 +51,9 @@ class MovedMoney {
      */
     List<Total> totals(@Nullable String key, @Nullable String refTx) {
         Condition meant = DSL.and(
-                key == null ? DSL.noCondition() : ForgottenKeys.everUnder(key),
+                key == null ? DSL.noCondition() : ExpiringKeys.hasOrHadKey(key),
                 refTx == null ? DSL.noCondition() : WALLET_TX.REF_TX.eq(refTx));
-        Condition there = DONE.and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()))
+        Condition there = WAS_BOOKED.and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()))
                 .and(AMOUNT.gt(0L))
                 .and(meant);
         var movements = DSL.select(WALLET_TX.CURRENCY, WALLET_TX.OP, AMOUNT.as("amount"))

@@ -63,7 +63,7 @@ class CutRepliesTest {
             assertThat(isCut("refund-" + i)).isFalse();
         }
         assertThat(cut).containsExactly(3);
-        assertThat(client.struck()).isEqualTo(1);
+        assertThat(client.injected()).isEqualTo(1);
     }
 
     @Test
@@ -78,7 +78,7 @@ class CutRepliesTest {
     void requests_that_are_refused_are_not_cut() {
         client.plan("{'do':'cut_reply','every':1}");
         assertThat(client.caller().refund("refund-1", "pay-1", 0).code()).isEqualTo("amount_invalid");
-        assertThat(client.struck()).isZero();
+        assertThat(client.injected()).isZero();
     }
 
     private boolean isCut(String key) {

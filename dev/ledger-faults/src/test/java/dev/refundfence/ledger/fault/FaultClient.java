@@ -43,21 +43,21 @@ record FaultClient(Caller caller) {
         return caller.get("/ledger/v1/wallets/w").number("balance_minor");
     }
 
-    /** How often the plan's first fault struck. */
-    long struck() {
+    /** How often the plan's first fault was injected. */
+    long injected() {
         return caller.get("/ledger/_faults")
                 .body()
                 .path("faults")
                 .path(0)
-                .path("struck")
+                .path("injected")
                 .asLong();
     }
 
-    Reply turn(String key, String turn) {
+    Reply changeStatus(String key, String change) {
         return caller.post(
-                "/ledger/_faults/turns",
+                "/ledger/_faults/status-changes",
                 null,
-                "{\"scope\":\"" + caller.scope() + "\",\"tx_id\":\"" + key + "\",\"turn\":\"" + turn + "\"}");
+                "{\"scope\":\"" + caller.scope() + "\",\"tx_id\":\"" + key + "\",\"change\":\"" + change + "\"}");
     }
 
     /** How many refunds and how much, and how many came back, as {@code 2/200 -1}; of what the query names. */

@@ -58,11 +58,11 @@ class FaultPlanTest {
 
     @Test
     void same_seed_strikes_the_same_requests_whatever_their_order() {
-        List<String> forwards = struck(7, IntStream.range(0, 200).toArray());
+        List<String> forwards = injected(7, IntStream.range(0, 200).toArray());
         List<String> backwards =
-                struck(7, IntStream.range(0, 200).map(i -> 199 - i).toArray());
+                injected(7, IntStream.range(0, 200).map(i -> 199 - i).toArray());
         assertThat(backwards).containsExactlyInAnyOrderElementsOf(forwards);
-        assertThat(struck(8, IntStream.range(0, 200).toArray())).isNotEqualTo(forwards);
+        assertThat(injected(8, IntStream.range(0, 200).toArray())).isNotEqualTo(forwards);
         // Of 200 with probability 0.3; this seed's number, which is the same for ever.
         assertThat(forwards).hasSizeBetween(40, 80);
     }
@@ -70,21 +70,21 @@ class FaultPlanTest {
     @Test
     void same_key_has_a_new_chance_each_time() {
         FaultPlan plan = plan("{'seed':7,'faults':[{'do':'answer_500','probability':0.5}]}");
-        long struck = IntStream.range(0, 100)
+        long injected = IntStream.range(0, 100)
                 .filter(i -> applies(plan, new Target("refund-1", "pay-1", true)))
                 .count();
-        assertThat(struck).isBetween(30L, 70L);
+        assertThat(injected).isBetween(30L, 70L);
     }
 
     @Test
     void seed_that_is_not_given_is_chosen_and_told() {
         assertThat(IntStream.range(0, 20)
-                        .mapToObj(i -> plan("{'faults':[]}").shown().seed())
+                        .mapToObj(i -> plan("{'faults':[]}").toResponse().seed())
                         .distinct())
                 .hasSizeGreaterThan(1);
     }
 
-    private static List<String> struck(int seed, int[] order) {
+    private static List<String> injected(int seed, int[] order) {
         FaultPlan plan = plan("{'seed':" + seed + ",'faults':[{'do':'answer_500','probability':0.3}]}");
         return IntStream.of(order)
                 .mapToObj(i -> "refund-" + i)

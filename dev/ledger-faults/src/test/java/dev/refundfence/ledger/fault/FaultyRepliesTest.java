@@ -55,7 +55,7 @@ class FaultyRepliesTest {
         assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
                 .isTrue();
         assertThat(client.balance()).isEqualTo(600);
-        assertThat(client.struck()).isEqualTo(2);
+        assertThat(client.injected()).isEqualTo(2);
     }
 
     @Test
@@ -119,7 +119,7 @@ class FaultyRepliesTest {
     void delay_ends() {
         client.plan("{'do':'delay_before','every':1,'ms':1},{'do':'delay_after','every':1,'ms':1}");
         assertThat(client.refund("refund-1").text("status")).isEqualTo("OK");
-        assertThat(client.struck()).isEqualTo(1);
+        assertThat(client.injected()).isEqualTo(1);
     }
 
     @Test
@@ -157,7 +157,7 @@ class FaultyRepliesTest {
         client.plan("{'do':'cut_reply','on':'look_up','for_ref_tx':'pay-1','times':1}");
         // Java's client retries a GET once, with the same signature, when it gets no response.
         assertThat(list().code()).isEqualTo("replayed_request");
-        assertThat(client.struck()).isEqualTo(1);
+        assertThat(client.injected()).isEqualTo(1);
     }
 
     @Test
@@ -179,7 +179,7 @@ class FaultyRepliesTest {
                         .get("/ledger/_faults")
                         .body()
                         .path("faults")
-                        .findValues("struck")
+                        .findValues("injected")
                         .toString())
                 .isEqualTo("[1, 0]");
     }
@@ -205,7 +205,7 @@ class FaultyRepliesTest {
     private CompletableFuture<Reply> inDelay(String key) {
         CompletableFuture<Reply> slow =
                 CompletableFuture.supplyAsync(() -> client.refund(key), Thread::startVirtualThread);
-        while (client.struck() == 0) {
+        while (client.injected() == 0) {
             assertThat(slow).isNotDone();
             Thread.onSpinWait();
         }

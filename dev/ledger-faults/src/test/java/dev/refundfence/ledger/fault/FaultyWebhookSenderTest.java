@@ -16,7 +16,7 @@ class FaultyWebhookSenderTest {
     void reply_that_waits_already_goes_on_when_the_webhook_arrives_and_not_when_it_could_have_been_tried()
             throws InterruptedException {
         FaultyWebhookSender sender = new FaultyWebhookSender((webhook, event) -> new WebhookSender.Arrived());
-        sender.choose("refund-1", FaultKind.WEBHOOK_FIRST);
+        sender.setFault("refund-1", FaultKind.WEBHOOK_FIRST);
         Thread reply = Thread.ofPlatform().start(() -> sender.awaitArrival("refund-1"));
         while (reply.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();

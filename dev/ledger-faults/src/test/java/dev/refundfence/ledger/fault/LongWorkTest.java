@@ -36,7 +36,7 @@ class LongWorkTest {
         assertThat(first.text("status")).isEqualTo("PENDING");
         assertThat(client.refund("refund-1").status()).isEqualTo(202);
         assertThat(client.balance()).isEqualTo(500);
-        assertThat(client.turn("refund-1", "ok").body().path("made").asBoolean())
+        assertThat(client.changeStatus("refund-1", "ok").body().path("applied").asBoolean())
                 .isTrue();
         assertThat(client.refund("refund-1").status()).isEqualTo(200);
         assertThat(client.balance()).isEqualTo(600);
@@ -102,7 +102,7 @@ class LongWorkTest {
         client.plan("{'do':'pend','for_key':'refund-1','times':1},{'do':'forget_key','for_key':'refund-1','times':1}");
         client.refund("refund-1");
         assertThat(client.refund("refund-1").text("status")).isEqualTo("PENDING");
-        client.turn("refund-1", "ok");
+        client.changeStatus("refund-1", "ok");
         assertThat(client.refund("refund-1").body().path("replayed").asBoolean())
                 .isFalse();
         assertThat(client.balance()).isEqualTo(700);
@@ -157,13 +157,13 @@ class LongWorkTest {
     }
 
     @Test
-    void turn_that_is_not_possible_changes_nothing_and_says_how_the_refund_stands() {
+    void change_that_is_not_possible_changes_nothing_and_says_how_the_refund_stands() {
         client.refund("refund-1");
-        Reply again = client.turn("refund-1", "failed");
-        assertThat(again.body().path("made").asBoolean()).isFalse();
+        Reply again = client.changeStatus("refund-1", "failed");
+        assertThat(again.body().path("applied").asBoolean()).isFalse();
         assertThat(again.body().path("answer").path("status").asString()).isEqualTo("OK");
-        assertThat(client.turn("refund-9", "ok").code()).isEqualTo("not_found");
-        assertThat(client.turn("refund-1", "sideways").code()).isEqualTo("body_invalid");
+        assertThat(client.changeStatus("refund-9", "ok").code()).isEqualTo("not_found");
+        assertThat(client.changeStatus("refund-1", "sideways").code()).isEqualTo("body_invalid");
     }
 
     private void awaitStatus(String key, String status) {

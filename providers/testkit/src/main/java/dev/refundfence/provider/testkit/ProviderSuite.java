@@ -56,8 +56,8 @@ import org.junit.jupiter.api.function.Executable;
 public abstract class ProviderSuite extends ProviderFixture {
 
     private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
-    private static final Duration LONG = Duration.ofSeconds(20);
-    private static final Duration SHORT = Duration.ofMillis(200);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
 
     /** A send or a look-up. */
     private interface Call extends BiFunction<ProviderGateway, CallOrder, ProviderResult> {}
@@ -101,14 +101,14 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void checkSettings() {
-        assertThat(type().faults(settings(UNREACHABLE, LONG))).isEmpty();
+        assertThat(type().faults(settings(UNREACHABLE, LONG_TIMEOUT))).isEmpty();
         assertThat(type().faults(new ProviderSettings(UNREACHABLE, account(), type().contract(), List.of(), Map.of())))
                 .isNotEmpty();
     }
 
     private void checkRendering() {
-        assertThat(gateway(UNREACHABLE, SHORT).render(order()))
-                .isEqualTo(gateway(UNREACHABLE, LONG).render(order()))
+        assertThat(gateway(UNREACHABLE, SHORT_TIMEOUT).render(order()))
+                .isEqualTo(gateway(UNREACHABLE, LONG_TIMEOUT).render(order()))
                 .doesNotContain(credentials().values());
     }
 
@@ -124,7 +124,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     // An adapter must override the default methods that its contract relies on. The default readPayment accepts any
     // amount and currency, so it would never notice a wrong registration.
     private void checkOverrides() throws NoSuchMethodException {
-        Class<?> adapter = gateway(UNREACHABLE, LONG).getClass();
+        Class<?> adapter = gateway(UNREACHABLE, LONG_TIMEOUT).getClass();
         ProviderContract contract = type().contract();
         assertThat(contract.terms().readsPayment()
                         && adapter.getMethod("readPayment", PaymentQuery.class).isDefault())
@@ -151,7 +151,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                                 declined -> assertThat(declined.reviewReason() == null)
                                         .isEqualTo(hasFinalRefusals())));
         cases.put("a provider that is not there got nothing", () -> {
-            ProviderGateway gateway = gateway(UNREACHABLE, LONG);
+            ProviderGateway gateway = gateway(UNREACHABLE, LONG_TIMEOUT);
             assertThat(gateway.send(rendered(gateway, null)).outcome()).isEqualTo(new NotSent("connect_refused"));
         });
         cases.put("a request that a proxy rejects may have been executed", () -> {
@@ -196,7 +196,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         } else {
             cases.put(
                     name + " that finds nothing says so",
-                    () -> assertThat(exchange(lookUp, nothing(way), LONG).outcome())
+                    () -> assertThat(exchange(lookUp, nothing(way), LONG_TIMEOUT).outcome())
                             .isInstanceOf(NotFound.class));
         }
     }
@@ -204,14 +204,14 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkFind() {
         String id = refundId();
         Reaction done = foundWithoutPayment();
-        assertThat(exchange((gateway, order) -> gateway.find(id), done, LONG)
+        assertThat(exchange((gateway, order) -> gateway.find(id), done, LONG_TIMEOUT)
                         .result()
                         .reports())
                 .singleElement()
                 .extracting(ProviderEvent::refund)
                 .extracting(ReportedRefund::providerRefundId, ReportedRefund::amount)
                 .containsExactly(id, amount());
-        assertThat(exchange((gateway, order) -> gateway.find(id + "0"), done, LONG)
+        assertThat(exchange((gateway, order) -> gateway.find(id + "0"), done, LONG_TIMEOUT)
                         .result()
                         .reports())
                 .isEmpty();
@@ -223,36 +223,36 @@ public abstract class ProviderSuite extends ProviderFixture {
             Reaction reply = replies.apply(reported);
             if (reply != null) {
                 cases.put(name + " shows " + reported, () -> {
-                    Exchange exchange = exchange(call, reply, LONG);
+                    Exchange exchange = exchange(call, reply, LONG_TIMEOUT);
                     check(reported, exchange.outcome(), exchange.result().reply());
                 });
             }
         }
         cases.put(name + " with an unreadable reply is unknown, and not repeated", () -> {
-            for (Reaction unreadable : unreadable()) {
-                Exchange exchange = exchange(call, unreadable, LONG);
+            for (Reaction unreadable : unreadableReplies()) {
+                Exchange exchange = exchange(call, unreadable, LONG_TIMEOUT);
                 assertThat(exchange.outcome()).isInstanceOf(Unknown.class);
                 assertThat(exchange.requests()).hasSize(1);
             }
         });
         cases.put(name + " with a late reply is unknown", () -> {
             for (String part : List.of("", "HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{")) {
-                assertThat(exchange(call, hangingAfter(part), SHORT).outcome()).isEqualTo(new Unknown("read_timeout"));
+                assertThat(exchange(call, hangingAfter(part), SHORT_TIMEOUT).outcome()).isEqualTo(new Unknown("read_timeout"));
             }
         });
     }
 
     private void checkUnreadablePayment() throws IOException {
-        for (Reaction unreadable : unreadable()) {
+        for (Reaction unreadable : unreadableReplies()) {
             try (RawServer server = new RawServer(sideReplies(), unreadable)) {
-                assertThat(gateway(server.address(), LONG).readPayment(query()).read())
+                assertThat(gateway(server.address(), LONG_TIMEOUT).readPayment(query()).read())
                         .isInstanceOf(PaymentRead.NoAnswer.class);
             }
         }
     }
 
     private boolean implementsFindPayment() {
-        return Stream.of(gateway(UNREACHABLE, LONG).getClass().getMethods())
+        return Stream.of(gateway(UNREACHABLE, LONG_TIMEOUT).getClass().getMethods())
                 .anyMatch(method -> method.getName().equals("findPayment") && !method.isDefault());
     }
 
@@ -260,9 +260,9 @@ public abstract class ProviderSuite extends ProviderFixture {
         Reaction[] replies = payment().toArray(Reaction[]::new);
         try (RawServer forFind = new RawServer(sideReplies(), replies);
                 RawServer forRead = new RawServer(sideReplies(), replies)) {
-            assertThat(gateway(forFind.address(), LONG).findPayment(paymentId()))
+            assertThat(gateway(forFind.address(), LONG_TIMEOUT).findPayment(paymentId()))
                     .isEqualTo(new ProviderGateway.FoundPayment(paymentId(), amount()));
-            assertThat(gateway(forRead.address(), LONG).readPayment(query()).read())
+            assertThat(gateway(forRead.address(), LONG_TIMEOUT).readPayment(query()).read())
                     .isInstanceOfSatisfying(
                             PaymentRead.Shown.class,
                             shown -> assertThat(shown.captured()).isEqualTo(amount()));
@@ -272,9 +272,9 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkUnreadableFind() throws IOException {
         Map<String, Reaction> others = new LinkedHashMap<>(sideReplies());
         others.keySet().removeIf(requestLine -> requestLine.contains(paymentId()));
-        for (Reaction unreadable : unreadable()) {
+        for (Reaction unreadable : unreadableReplies()) {
             try (RawServer server = new RawServer(others, unreadable)) {
-                assertThatThrownBy(() -> gateway(server.address(), LONG).findPayment(paymentId()))
+                assertThatThrownBy(() -> gateway(server.address(), LONG_TIMEOUT).findPayment(paymentId()))
                         .isInstanceOfSatisfying(
                                 UnreadPaymentException.class,
                                 unread -> assertThat(unread.notSent().reason())
@@ -285,7 +285,7 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkMalformedFind() {
         for (String id : List.of("", paymentId() + "/../x", paymentId() + "?x=1", paymentId() + "\"")) {
-            assertThatThrownBy(() -> gateway(UNREACHABLE, LONG).findPayment(id))
+            assertThatThrownBy(() -> gateway(UNREACHABLE, LONG_TIMEOUT).findPayment(id))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -293,7 +293,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkTotal() throws IOException {
         try (RawServer server = new RawServer(sideReplies(), whollyRefunded())) {
             var shown = (PaymentRead.Shown)
-                    gateway(server.address(), LONG).readPayment(query()).read();
+                    gateway(server.address(), LONG_TIMEOUT).readPayment(query()).read();
             RefundedTotal total = Objects.requireNonNull(shown.total());
             assertThat(List.of(shown.captured().minor(), total.minor())).containsOnly(amount().minor());
             assertThat(total.evidence())
@@ -305,7 +305,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void addWebhooks(Map<String, Executable> cases) {
         for (RefundCase reported : RefundCase.values()) {
             cases.put("a webhook shows " + reported, () -> {
-                ProviderEvent event = authentic(event(reported));
+                ProviderEvent event = readAuthenticEvent(event(reported));
                 // An unreadable webhook is stored whole, with its personal data, so its payload is not checked.
                 Reply evidence = event.isUnreadable() ? new Reply("", null, "") : event.reply();
                 check(reported, event.meaning().apply(order()), evidence);
@@ -318,20 +318,20 @@ public abstract class ProviderSuite extends ProviderFixture {
         cases.put("a webhook that is changed, unsigned or signed for another time is forged", () -> {
             String body = event(RefundCase.DONE);
             Map<String, List<String>> now = signed(body, Instant.now());
-            assertThat(List.of(read(now, tampered(body)), read(Map.of(), body)))
+            assertThat(List.of(readWebhook(now, tampered(body)), readWebhook(Map.of(), body)))
                     .hasOnlyElementsOfType(WebhookMessage.Forged.class);
             // Not every provider signs the time.
             Stream.of(signatureLife().negated(), Duration.ofMinutes(10))
                     .map(offset -> signed(body, Instant.now().plus(offset)))
                     .filter(then -> !then.equals(now))
-                    .forEach(then -> assertThat(read(then, body)).isInstanceOf(WebhookMessage.Forged.class));
+                    .forEach(then -> assertThat(readWebhook(then, body)).isInstanceOf(WebhookMessage.Forged.class));
         });
         cases.put("an authentic webhook that cannot be read is stored whole, or refused for its format", () -> {
             String done = event(RefundCase.DONE);
             for (String body :
                     List.of("", "[]", "{}", "id=1", "<a/>", "x".repeat(5_000), done.substring(0, done.length() / 4))) {
-                if (!(read(signed(body, Instant.now()), body) instanceof WebhookMessage.WrongFormat)) {
-                    ProviderEvent event = authentic(body);
+                if (!(readWebhook(signed(body, Instant.now()), body) instanceof WebhookMessage.WrongFormat)) {
+                    ProviderEvent event = readAuthenticEvent(body);
                     assertThat(event.id()).isNotEmpty();
                     assertThat(event.reply().payload()).isEqualTo(body);
                     assertThat(event.meaning().apply(order())).isInstanceOf(Unknown.class);
@@ -356,7 +356,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .doesNotContain(credentials().values());
     }
 
-    private static List<Reaction> unreadable() {
+    private static List<Reaction> unreadableReplies() {
         Stream<Reaction> bodies = Stream.of("", "null", "[]", "{\"id\":", "<html>Bad Gateway</html>")
                 .flatMap(body -> Stream.of(answering(200, body), answering(400, body)));
         Stream<Reaction> statuses = Stream.of(200, 302, 400, 404, 409, 422, 500, 503)
@@ -373,17 +373,17 @@ public abstract class ProviderSuite extends ProviderFixture {
                 send(accepted).outcome().namedRefundId(), "a look-up by id needs a reply that has the id");
     }
 
-    private ProviderEvent authentic(String body) {
-        WebhookMessage message = read(signed(body, Instant.now()), body);
+    private ProviderEvent readAuthenticEvent(String body) {
+        WebhookMessage message = readWebhook(signed(body, Instant.now()), body);
         WebhookMessage first =
                 message instanceof WebhookMessage.Batch batch ? batch.messages().getFirst() : message;
         assertThat(first).isInstanceOf(WebhookMessage.Authentic.class);
         return ((WebhookMessage.Authentic) first).event();
     }
 
-    private WebhookMessage read(Map<String, List<String>> headers, String body) {
+    private WebhookMessage readWebhook(Map<String, List<String>> headers, String body) {
         try (RawServer server = new RawServer(sideReplies(), silence())) {
-            return type().webhooks(settings(server.address(), LONG))
+            return type().webhooks(settings(server.address(), LONG_TIMEOUT))
                     .read(headers, body.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -391,7 +391,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private Exchange send(Reaction reaction) {
-        return exchange(ProviderGateway::send, reaction, LONG);
+        return exchange(ProviderGateway::send, reaction, LONG_TIMEOUT);
     }
 
     private Exchange exchange(Call call, Reaction reaction, Duration readTimeout) {
@@ -427,7 +427,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private ProviderSettings settings(URI address, Duration readTimeout) {
-        ProviderContract contract = type().contract().with(new ProviderContract.Wire(LONG, readTimeout, 1));
+        ProviderContract contract = type().contract().with(new ProviderContract.Wire(LONG_TIMEOUT, readTimeout, 1));
         return new ProviderSettings(
                 address, account(), contract, Stream.ofNullable(webhookSecret()).toList(), credentials());
     }

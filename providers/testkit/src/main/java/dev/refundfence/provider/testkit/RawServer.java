@@ -36,7 +36,7 @@ public final class RawServer implements AutoCloseable {
     private final ServerSocket listener;
     private final List<Reaction> reactions;
     private final Map<String, Reaction> sideReplies;
-    private final AtomicInteger heard = new AtomicInteger();
+    private final AtomicInteger requestCount = new AtomicInteger();
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<Socket> sockets = Collections.synchronizedList(new ArrayList<>());
     private final List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
@@ -63,7 +63,7 @@ public final class RawServer implements AutoCloseable {
     }
 
     /** Writes this text as it is, and closes the connection. */
-    public static Reaction saying(String raw) {
+    public static Reaction closingAfter(String raw) {
         return (out, closing) -> {
             out.write(raw.getBytes(StandardCharsets.ISO_8859_1));
             out.flush();
@@ -74,7 +74,7 @@ public final class RawServer implements AutoCloseable {
     /** Writes this text as it is, and keeps the connection open and silent until the server is closed. */
     public static Reaction hangingAfter(String raw) {
         return (out, closing) -> {
-            saying(raw).keepsOpen(out, closing);
+            closingAfter(raw).keepsOpen(out, closing);
             closing.await();
             return false;
         };
@@ -150,7 +150,7 @@ public final class RawServer implements AutoCloseable {
             }
         }
         requests.add(request);
-        return reactions.get(Math.min(heard.getAndIncrement(), reactions.size() - 1));
+        return reactions.get(Math.min(requestCount.getAndIncrement(), reactions.size() - 1));
     }
 
     private static String read(InputStream in) throws IOException {

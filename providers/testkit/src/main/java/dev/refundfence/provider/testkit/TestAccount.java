@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class TestAccount {
 
     /** The connect and read time-out. It is so long that a slow machine causes no time-out. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ProviderType type;
     private final ProviderSettings settings;
@@ -43,7 +43,7 @@ public final class TestAccount {
         this.settings = new ProviderSettings(
                 address,
                 values.getOrDefault("account", ProviderSettings.NO_ACCOUNT),
-                type.contract().with(new ProviderContract.Wire(PATIENCE, PATIENCE, 1)),
+                type.contract().with(new ProviderContract.Wire(TIMEOUT, TIMEOUT, 1)),
                 Stream.ofNullable(values.get("webhook-secrets")).toList(),
                 values);
         this.gateway = type.open(settings);

@@ -2,7 +2,7 @@ package dev.refundfence.provider.testkit;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
-import static dev.refundfence.provider.testkit.RawServer.saying;
+import static dev.refundfence.provider.testkit.RawServer.closingAfter;
 import static dev.refundfence.provider.testkit.RawServer.silence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -176,7 +176,7 @@ class SingleAttemptHttpClientTest {
     @ValueSource(
             strings = {"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf", "HTTP/1.1 20", "what is this\r\n\r\n"})
     void half_an_answer_is_no_answer(String half) throws Exception {
-        try (RawServer server = new RawServer(saying(half))) {
+        try (RawServer server = new RawServer(closingAfter(half))) {
             assertThat(call(client(LONG, LONG), server.address(), "POST"))
                     .isEqualTo(new NoReply("connection_lost"));
             assertThat(server.requests()).hasSize(1);

@@ -12,14 +12,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Reads the example file, whose refunds carry their payments. */
-final class ShopFiles {
+final class ExampleFile {
 
     /**
      * The payment that a line of the file refunds.
      *
      * @param providerPaymentId at the ledger, the wallet and the debit, as in {@code shopper-1001/order-1001}
      */
-    record PaidOrder(String paymentId, String provider, String providerPaymentId, long capturedMinor, String currency) {
+    record ShopPayment(String paymentId, String provider, String providerPaymentId, long capturedMinor, String currency) {
 
         String account() {
             return providerPaymentId.substring(0, providerPaymentId.indexOf('/'));
@@ -32,19 +32,19 @@ final class ShopFiles {
         }
     }
 
-    private ShopFiles() {}
+    private ExampleFile() {}
 
-    static List<PaidOrder> payments(Path file) {
+    static List<ShopPayment> payments(Path file) {
         return read(file).stream()
                 .filter(line -> line.optional("provider") != null)
-                .map(line -> new PaidOrder(
+                .map(line -> new ShopPayment(
                         line.text("payment_id"),
                         line.text("provider"),
                         line.text("provider_payment_id"),
                         line.whole("captured_minor"),
                         line.text("currency")))
                 .distinct()
-                .sorted(Comparator.comparing(PaidOrder::paymentId))
+                .sorted(Comparator.comparing(ShopPayment::paymentId))
                 .toList();
     }
 

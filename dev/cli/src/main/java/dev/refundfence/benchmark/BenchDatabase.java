@@ -1,7 +1,7 @@
 package dev.refundfence.benchmark;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.refundfence.benchmark.Baseline.Refund;
+import dev.refundfence.benchmark.BaselineMain.Refund;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,22 +15,22 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
  * The benchmark's own database connection, with which it prepares payments and reads results. Every contender has a
  * schema with the tables {@code payments} and {@code refund_jobs}. Thread-safe.
  */
-final class Database {
+final class BenchDatabase {
     /** SQL values for a payment's provider, provider account and provider payment id. {@code #} stands for our id. */
-    static final String AT_LEDGER = "'ledger', 'default', 'wallet/#'";
+    static final String LEDGER_PAYMENT = "'ledger', 'default', 'wallet/#'";
 
-    static final String AT_STRIPE = "'stripe', 'acct_1/test', '#'";
-    static final long CAPTURED = 5000;
+    static final String STRIPE_PAYMENT = "'stripe', 'acct_1/test', '#'";
+    static final long CAPTURED_MINOR = 5000;
 
     private final JdbcTemplate jdbc;
 
-    Database(Connection connection) {
+    BenchDatabase(Connection connection) {
         jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
     }
 
     /** Inserts payments of 50.00 EUR directly, because registering payments is not part of the measurement. */
     synchronized void addPayments(Design design, String scope, String atProvider, List<String> ids) {
-        String row = "('" + scope + "', '#', " + atProvider + ", 'EUR', " + CAPTURED + ", NOW(6))";
+        String row = "('" + scope + "', '#', " + atProvider + ", 'EUR', " + CAPTURED_MINOR + ", NOW(6))";
         jdbc.execute("INSERT INTO `" + design + "`.payments (scope, payment_id, provider, provider_account,"
                 + " provider_payment_id, currency, captured_minor, created_at) VALUES "
                 + ids.stream().map(id -> row.replace("#", id)).collect(Collectors.joining(",")));
@@ -44,7 +44,7 @@ final class Database {
         // At READ COMMITTED, CREATE TABLE ... SELECT does not lock the row that it reads.
         jdbc.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
         jdbc.execute("CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + byKey(key));
-        if (number("SELECT COUNT(*) FROM product.template WHERE attempt = 0") != 1) {
+        if (queryNumber("SELECT COUNT(*) FROM product.template WHERE attempt = 0") != 1) {
             throw new IllegalStateException(key + " did not wait, so it cannot be copied; lower --limit");
         }
     }
@@ -55,7 +55,7 @@ final class Database {
      */
     synchronized void addCopies(List<Refund> refunds) throws JsonProcessingException {
         Map<String, String> values = new LinkedHashMap<>();
-        for (String column : column("SELECT column_name FROM information_schema.columns WHERE table_schema = 'product'"
+        for (String column : queryColumn("SELECT column_name FROM information_schema.columns WHERE table_schema = 'product'"
                 + " AND table_name = 'refund_jobs' AND extra NOT REGEXP 'auto_increment|(VIRTUAL|STORED) GENERATED'")) {
             values.put(column, "template." + column);
         }
@@ -70,49 +70,49 @@ final class Database {
                     payment_id VARCHAR(128) PATH '$.payment', amount_minor BIGINT PATH '$.amountMinor')) AS copy
                 ORDER BY copy.place""";
         jdbc.execute("START TRANSACTION");
-        jdbc.update(insert, Http.JSON.writeValueAsString(refunds));
+        jdbc.update(insert, BenchHttp.JSON.writeValueAsString(refunds));
         jdbc.execute("UPDATE product.payments JOIN product.refund_jobs USING (scope, payment_id)"
                 + " SET reserved_minor = reserved_minor + amount_minor WHERE state = 'ready'");
         jdbc.execute("COMMIT");
     }
 
-    long succeeded(Design design) {
-        return number(countSucceeded(design) + "scope = '" + Http.SCOPE + "'");
+    long succeededCount(Design design) {
+        return queryNumber(succeededCountSql(design) + "scope = '" + BenchHttp.SCOPE + "'");
     }
 
     boolean hasSucceeded(Design design, String key) {
-        return number(countSucceeded(design) + byKey(key)) == 1;
+        return queryNumber(succeededCountSql(design) + byKey(key)) == 1;
     }
 
-    private static String countSucceeded(Design design) {
+    private static String succeededCountSql(Design design) {
         return "SELECT COUNT(*) FROM `" + design + "`.refund_jobs WHERE state = 'succeeded' AND ";
     }
 
     private static String byKey(String key) {
-        return "scope IN ('" + Http.SCOPE + "', '" + Http.OTHER_SCOPE + "') AND operation_key = '" + key + "'";
+        return "scope IN ('" + BenchHttp.SCOPE + "', '" + BenchHttp.OTHER_SCOPE + "') AND operation_key = '" + key + "'";
     }
 
     List<String> succeededRefunds(Design design) {
-        return column("SELECT operation_key FROM `" + design + "`.refund_jobs WHERE state = 'succeeded'");
+        return queryColumn("SELECT operation_key FROM `" + design + "`.refund_jobs WHERE state = 'succeeded'");
     }
 
     /** The keys of the product's refunds that have not ended. */
     List<String> openRefunds() {
-        return column("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
+        return queryColumn("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }
 
     /** The batch's lines that remain. {@code cursor} is the column {@code checked_lines} or {@code accepted_lines}. */
     long linesLeft(long batchId, String cursor) {
-        return number("SELECT line_count - " + cursor + " FROM product.batches WHERE id = " + batchId);
+        return queryNumber("SELECT line_count - " + cursor + " FROM product.batches WHERE id = " + batchId);
     }
 
     long refundsOfBatch(long batchId) {
-        return number("SELECT COUNT(*) FROM product.refund_jobs WHERE batch_id = " + batchId);
+        return queryNumber("SELECT COUNT(*) FROM product.refund_jobs WHERE batch_id = " + batchId);
     }
 
     /** Counts Refund Fence's refunds that ever went to manual review, plus its cases (questions for an operator). */
-    long neededAPerson() {
-        return number("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"
+    long countReviewsAndCases() {
+        return queryNumber("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"
                 + " FROM product.refund_transitions WHERE to_state = 'manual_review'");
     }
 
@@ -120,25 +120,25 @@ final class Database {
      * A MySQL status counter such as {@code Com_commit}, less what this connection has added. It counts from the
      * server's start, so subtract an earlier reading.
      */
-    double counter(String name) {
+    double statusCounter(String name) {
         return (double)
-                (number("SHOW GLOBAL STATUS LIKE '" + name + "'") - number("SHOW SESSION STATUS LIKE '" + name + "'"));
+                (queryNumber("SHOW GLOBAL STATUS LIKE '" + name + "'") - queryNumber("SHOW SESSION STATUS LIKE '" + name + "'"));
     }
 
-    String durability() {
+    String durabilitySettings() {
         List<String> settings = new ArrayList<>();
         for (String name : List.of("log_bin", "sync_binlog", "innodb_flush_log_at_trx_commit")) {
-            settings.add(name + "=" + number("SELECT @@" + name));
+            settings.add(name + "=" + queryNumber("SELECT @@" + name));
         }
         return String.join(", ", settings);
     }
 
-    private synchronized List<String> column(String query) {
+    private synchronized List<String> queryColumn(String query) {
         return jdbc.query(query, (row, index) -> row.getString(1));
     }
 
     /** The last column of the first row, which is where {@code SHOW STATUS} has its value. */
-    private synchronized long number(String query) {
+    private synchronized long queryNumber(String query) {
         return jdbc.query(query, (row, index) -> row.getLong(row.getMetaData().getColumnCount()))
                 .getFirst();
     }

@@ -10,18 +10,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /** Generates the load for one contender. Its refunds are numbered from zero. */
-final class Load {
-    private static final Duration FIVE_A_SECOND = Duration.ofMillis(200);
+final class LoadGenerator {
+    private static final Duration LATENCY_SAMPLE_INTERVAL = Duration.ofMillis(200);
 
     final Contender contender;
     final Design design;
     final Samples latencies = new Samples();
-    private final Database database;
-    private final Provider provider;
+    private final BenchDatabase database;
+    private final FakeLedger provider;
     private int payments;
     private int requested;
 
-    Load(Contender contender, Servers servers) {
+    LoadGenerator(Contender contender, SharedServers servers) {
         this.contender = contender;
         this.design = contender.design;
         this.database = servers.database;
@@ -29,9 +29,9 @@ final class Load {
     }
 
     /** The keys of the next refunds, with a payment for each. */
-    List<String> prepare(int count) {
+    List<String> preparePayments(int count) {
         while (payments < requested + count) {
-            database.addPayments(design, Http.SCOPE, Database.AT_LEDGER, keys(payments, 1000));
+            database.addPayments(design, BenchHttp.SCOPE, BenchDatabase.LEDGER_PAYMENT, keys(payments, 1000));
             payments += 1000;
         }
         return keys(requested, count);
@@ -50,10 +50,10 @@ final class Load {
     List<String> keepBusy(List<String> keys, int clients, long seconds) throws Exception {
         long began = System.nanoTime();
         Queue<String> left = new ConcurrentLinkedQueue<>(keys);
-        Wait.forAll(clients, client -> () -> {
+        Wait.inParallel(clients, client -> () -> {
             String key;
             while (Wait.secondsSince(began) < seconds && (key = left.poll()) != null) {
-                contender.request(key);
+                contender.requestRefund(key);
                 provider.awaitPaid(key);
             }
             return client;
@@ -68,13 +68,13 @@ final class Load {
      * and is timed from its planned start, so a slow refund neither delays nor hides the next one.
      */
     void sampleLatency(int count) throws Exception {
-        List<String> keys = prepare(count);
+        List<String> keys = preparePayments(count);
         long began = System.nanoTime();
-        List<Double> millis = Wait.forAll(count, number -> () -> {
+        List<Double> millis = Wait.inParallel(count, number -> () -> {
             String key = keys.get(number);
-            long planned = began + (number + 1) * FIVE_A_SECOND.toNanos();
+            long planned = began + (number + 1) * LATENCY_SAMPLE_INTERVAL.toNanos();
             TimeUnit.NANOSECONDS.sleep(planned - System.nanoTime());
-            contender.request(key);
+            contender.requestRefund(key);
             provider.awaitPaid(key);
             Wait.until(key + " has succeeded", 2, () -> database.hasSucceeded(design, key));
             return Wait.secondsSince(planned) * 1000;
@@ -85,36 +85,36 @@ final class Load {
     }
 
     /** Kills the contender while this many calls are paid but have no reply. */
-    void killDuring(int calls) throws Exception {
-        List<String> keys = prepare(calls);
+    void killWithCallsInFlight(int calls) throws Exception {
+        List<String> keys = preparePayments(calls);
         provider.withholdReplies(keys);
         long began = System.nanoTime();
         keepBusy(keys, calls, Long.MAX_VALUE);
         contender.worker.kill();
-        if (Wait.secondsSince(began) >= Provider.TIMEOUT.toSeconds()) {
+        if (Wait.secondsSince(began) >= FakeLedger.TIMEOUT.toSeconds()) {
             throw new TimeoutException("calls may have timed out before the kill of " + design);
         }
     }
 
-    /** Waits for the restarted contender to finish the refunds of {@link #killDuring}, and counts duplicates. */
-    Map<Figure, Double> awaitRecovery(int calls) throws Exception {
+    /** Waits for the restarted contender to finish the refunds of {@link #killWithCallsInFlight}, and counts duplicates. */
+    Map<Metric, Double> awaitRecovery(int calls) throws Exception {
         contender.worker.awaitReady();
         awaitFinished();
         double duplicates = provider.duplicates(keys(requested - calls, calls));
         return Map.of(
-                Figure.IN_FLIGHT,
+                Metric.IN_FLIGHT,
                 (double) calls,
-                Figure.RECOVERED,
-                (double) (database.succeeded(design) - (requested - calls)),
-                Figure.PAID_AGAIN,
+                Metric.RECOVERED,
+                (double) (database.succeededCount(design) - (requested - calls)),
+                Metric.PAID_AGAIN,
                 duplicates,
-                Figure.DUPLICATES,
+                Metric.DUPLICATES,
                 1000 * duplicates / calls);
     }
 
     /** Waits until every refund so far has succeeded, and Temporal lists all their workflows as completed. */
     void awaitFinished() throws Exception {
-        Wait.until("all refunds of " + design + " have succeeded", 50, () -> database.succeeded(design) == requested);
+        Wait.until("all refunds of " + design + " have succeeded", 50, () -> database.succeededCount(design) == requested);
         Wait.until(
                 "all workflows of " + design + " are completed",
                 100,

@@ -3,7 +3,7 @@ package dev.refundfence.benchmark;
 import java.util.Locale;
 
 /** What the benchmark measures for each design: the rows of its table, in order. */
-enum Figure {
+enum Metric {
     THROUGHPUT("refunds a second", 1),
     REFUNDS("refunds a round", 0),
     P50("latency at 5 a second, p50, ms", 0),
@@ -13,12 +13,12 @@ enum Figure {
     COMPILER_CPU("- (of that, its JIT compiler)", 1),
     DATABASE_CPU("- database", 1),
     TEMPORAL_CPU("- Temporal", 1),
-    OWN_CPU("load and provider, CPU ms a refund", 1),
-    OTHERS_CPU("idle contenders, % of one core", 0),
+    LOAD_GENERATOR_CPU("load and provider, CPU ms a refund", 1),
+    IDLE_CONTENDERS_CPU("idle contenders, % of one core", 0),
     COMMITS("commits a refund", 1),
     STATEMENTS("statements a refund", 1),
-    EVENTS("history events a refund", 1),
-    ACTIONS("billable actions a refund", 1),
+    HISTORY_EVENTS("history events a refund", 1),
+    BILLABLE_ACTIONS("billable actions a refund", 1),
     IN_FLIGHT("calls in flight at kill -9", 0),
     RECOVERED("- refunds succeeded afterwards", 0),
     PAID_AGAIN("- paid again", 0),
@@ -27,7 +27,7 @@ enum Figure {
     final String title;
     private final int decimals;
 
-    Figure(String title, int decimals) {
+    Metric(String title, int decimals) {
         this.title = title;
         this.decimals = decimals;
     }

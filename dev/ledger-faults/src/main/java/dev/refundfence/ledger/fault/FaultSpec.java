@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param end how a pending refund ends: {@code ok}, which is the default, or {@code failed}
  * @param byMinor what is added to a reported amount, in minor units
  */
-record FaultBody(
+record FaultSpec(
         @JsonProperty("do") @Nullable String kind,
         @Nullable String on,
         @Nullable String forKey,

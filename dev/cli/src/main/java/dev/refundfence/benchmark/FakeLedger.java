@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
  * The benchmark's fake provider, which speaks the ledger's HTTP protocol. It ignores idempotency keys and pays every
  * request, so that each repeated send shows as a duplicate. Thread-safe.
  */
-final class Provider {
+final class FakeLedger {
     static final String SEND = "/ledger/v1/refunds";
     static final String LOOK_UP = "/ledger/v1/transactions/";
 
@@ -38,24 +38,24 @@ final class Provider {
         }
         Thread.sleep(DELAY);
         String receipt = receipts.get(path.replace(LOOK_UP, ""));
-        Http.reply(exchange, receipt == null ? 404 : 200, receipt == null ? "{\"code\":\"not_found\"}" : receipt);
+        BenchHttp.reply(exchange, receipt == null ? 404 : 200, receipt == null ? "{\"code\":\"not_found\"}" : receipt);
     }
 
     private void pay(HttpExchange exchange) throws IOException, InterruptedException {
         String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
-        ObjectNode order = (ObjectNode) Http.JSON.readTree(exchange.getRequestBody());
-        String receipt = order.put("op", "REFUND")
+        ObjectNode request = (ObjectNode) BenchHttp.JSON.readTree(exchange.getRequestBody());
+        String receipt = request.put("op", "REFUND")
                 .put("status", "OK")
                 .put("tx_id", key)
-                .put("refunded_minor", order.path("amount_minor").asLong())
+                .put("refunded_minor", request.path("amount_minor").asLong())
                 .toString();
         receipts.put(key, receipt);
         // Counted by payment, so that a second refund under another key is a duplicate too.
-        String payment = order.path("ref_tx").asText();
+        String payment = request.path("ref_tx").asText();
         timesPaid.merge(payment, 1, Integer::sum);
         Thread.sleep(DELAY);
         if (!unanswered.remove(payment)) {
-            Http.reply(exchange, 201, receipt);
+            BenchHttp.reply(exchange, 201, receipt);
         }
         latch(payment).countDown();
     }
@@ -66,7 +66,7 @@ final class Provider {
     }
 
     void awaitPaid(String payment) throws InterruptedException, TimeoutException {
-        if (!latch(payment).await(Wait.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+        if (!latch(payment).await(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new TimeoutException("the provider got no call for " + payment);
         }
     }

@@ -29,9 +29,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** Plays the order service: requests each refund, and retries with the same key until it gets a response. */
-final class Submission implements AutoCloseable {
+final class RefundSubmitter implements AutoCloseable {
 
-    private static final int AT_ONCE = 16;
+    private static final int THREADS = 16;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final int MAX_TRIES = 120;
 
@@ -39,9 +39,9 @@ final class Submission implements AutoCloseable {
     record Result(List<RefundOrder> accepted, List<String> refusals) {
 
         /** The accepted requests, summed by payment. */
-        Map<String, Sum> asked() {
-            Map<String, Sum> asked = new HashMap<>();
-            accepted.forEach(order -> asked.merge(order.paymentId(), Sum.NOTHING.and(order.amountMinor()), Sum::plus));
+        Map<String, RefundTotal> totalsByPayment() {
+            Map<String, RefundTotal> asked = new HashMap<>();
+            accepted.forEach(order -> asked.merge(order.paymentId(), RefundTotal.ZERO.plusRefund(order.amountMinor()), RefundTotal::plus));
             return asked;
         }
 
@@ -56,7 +56,7 @@ final class Submission implements AutoCloseable {
     private final WorkflowServiceStubs stubs;
     private final RefundClient client;
 
-    Submission(Stack stack) {
+    RefundSubmitter(Stack stack) {
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(stack.temporal().address())
                 .build());
@@ -68,17 +68,17 @@ final class Submission implements AutoCloseable {
     }
 
     /**
-     * Submits all requests. {@code half} runs on another thread once half of them have a response, and has ended when
+     * Submits all requests. {@code atHalfWay} runs on another thread once half of them have a response, and has ended when
      * this returns.
      */
-    Result submit(List<RefundOrder> orders, Runnable half) {
+    Result submit(List<RefundOrder> orders, Runnable atHalfWay) {
         Queue<RefundOrder> accepted = new ConcurrentLinkedQueue<>();
         Queue<String> refusals = new ConcurrentLinkedQueue<>();
         AtomicInteger answered = new AtomicInteger();
         int halfWay = Math.max(1, orders.size() / 2);
-        FutureTask<Object> atHalf = new FutureTask<>(Executors.callable(half));
+        FutureTask<Object> atHalf = new FutureTask<>(Executors.callable(atHalfWay));
         try (Bar bar = new Bar("asking", orders.size());
-                ExecutorService shop = Executors.newFixedThreadPool(AT_ONCE);
+                ExecutorService shop = Executors.newFixedThreadPool(THREADS);
                 ExecutorService aside = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = orders.stream()
                     .map(order -> shop.submit(() -> {
@@ -92,9 +92,9 @@ final class Submission implements AutoCloseable {
                         }
                     }))
                     .toList();
-            asked.forEach(order -> await(order, "a refund could not be asked for"));
+            asked.forEach(order -> await(order, "a refund request failed"));
             if (!orders.isEmpty()) {
-                await(atHalf, "what was to happen half way failed");
+                await(atHalf, "the action half way through the requests failed");
             }
         }
         return new Result(List.copyOf(accepted), List.copyOf(refusals));
@@ -114,7 +114,7 @@ final class Submission implements AutoCloseable {
         for (int tries = 1; ; tries++) {
             // If the restart half way has failed, every request would time out in turn and hide that cause.
             if (atHalf.state() == Future.State.FAILED) {
-                throw new IllegalStateException("what was to happen half way failed", atHalf.exceptionNow());
+                throw new IllegalStateException("the action half way through the requests failed", atHalf.exceptionNow());
             }
             try {
                 Money amount = new Money(order.amountMinor(), order.currency());
@@ -132,14 +132,14 @@ final class Submission implements AutoCloseable {
         }
     }
 
-    private static void await(Future<?> task, String otherwise) {
+    private static void await(Future<?> task, String failureMessage) {
         try {
             task.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException(otherwise, e.getCause());
+            throw new IllegalStateException(failureMessage, e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("stopped while asking", e);
+            throw new IllegalStateException("interrupted while requesting refunds", e);
         }
     }
 

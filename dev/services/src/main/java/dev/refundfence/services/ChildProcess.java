@@ -15,12 +15,12 @@ import java.util.function.BooleanSupplier;
  * A child process that logs to a file and never outlives this JVM. It is tied to a pipe that only this JVM holds open, so it ends even
  * after {@code kill -9}. Thread-safe.
  */
-public final class Child {
+public final class ChildProcess {
     /**
      * A shell wrapper. A background watcher waits for standard input to close, which happens when this JVM ends. It then sends SIGTERM
      * to the program (which has the shell's process id because of exec), and SIGKILL ten seconds later.
      */
-    private static final String TETHER = "exec 3<&0; (cat <&3 >/dev/null; kill -TERM $$ || exit; n=0;"
+    private static final String DIE_WITH_PARENT_SCRIPT = "exec 3<&0; (cat <&3 >/dev/null; kill -TERM $$ || exit; n=0;"
             + " while [ $n -lt 10 ] && kill -0 $$; do sleep 1; n=$((n+1)); done; kill -KILL $$) >/dev/null 2>&1 &"
             + " exec \"$@\" </dev/null 3<&-";
 
@@ -48,22 +48,22 @@ public final class Child {
     private final Command command;
     private final Process process;
     private final Duration grace;
-    private final long loggedBefore;
+    private final long logOffset;
     private final Runnable stop = this::stop;
 
-    private Child(Command command, Process process, Duration grace, long loggedBefore) {
+    private ChildProcess(Command command, Process process, Duration grace, long loggedBefore) {
         this.command = command;
         this.process = process;
         this.grace = grace;
-        this.loggedBefore = loggedBefore;
+        this.logOffset = loggedBefore;
     }
 
     /** Starts the process. {@code grace} is how long it may take to end after SIGTERM before it is killed. */
-    public static Child start(Command command, Duration grace) {
+    public static ChildProcess start(Command command, Duration grace) {
         List<String> line = new ArrayList<>();
         // A separate session shields it from the terminal's Ctrl-C, so that children can be stopped in order.
         Processes.onPath("setsid").ifPresent(setsid -> line.add(setsid.toString()));
-        line.addAll(List.of("sh", "-c", TETHER, command.name()));
+        line.addAll(List.of("sh", "-c", DIE_WITH_PARENT_SCRIPT, command.name()));
         line.addAll(command.arguments());
         ProcessBuilder builder = new ProcessBuilder(line)
                 .redirectErrorStream(true)
@@ -73,7 +73,7 @@ public final class Child {
         try {
             Files.createDirectories(command.log().toAbsolutePath().getParent());
             long loggedBefore = command.log().toFile().length();
-            Child child = new Child(command, builder.start(), grace, loggedBefore);
+            ChildProcess child = new ChildProcess(command, builder.start(), grace, loggedBefore);
             AtExit.add(child.stop);
             return child;
         } catch (IOException e) {
@@ -92,9 +92,9 @@ public final class Child {
 
     /** Runs a program to its end, with these additional environment variables. */
     static void run(List<String> command, Map<String, String> environment, Path log, Duration atMost) {
-        Child child = start(new Command(command.getFirst(), command, environment, log), Duration.ofSeconds(5));
+        ChildProcess child = start(new Command(command.getFirst(), command, environment, log), Duration.ofSeconds(5));
         if (child.await(atMost) != 0) {
-            throw new ServiceMissingException(String.join(" ", command) + " failed: " + child.errors());
+            throw new ServiceMissingException(String.join(" ", command) + " failed: " + child.errorSummary());
         }
     }
 
@@ -113,8 +113,8 @@ public final class Child {
     /**
      * The first three errors in the process's log, for a message about its failure; without any, the log's last line.
      */
-    String errors() {
-        List<String> lines = Folders.lines(log(), loggedBefore);
+    String errorSummary() {
+        List<String> lines = Folders.lines(log(), logOffset);
         List<String> errors = lines.stream()
                 .filter(line -> line.contains("[ERROR]") || line.contains("ERROR:") || line.contains("rror:"))
                 .map(line -> line.replaceFirst("^.*\\[ERROR] ", "").strip())
@@ -152,7 +152,7 @@ public final class Child {
             while (!Ports.isBusy(port) || !answers.getAsBoolean()) {
                 if (!isAlive() || System.nanoTime() - deadline > 0) {
                     throw new ServiceMissingException(
-                            command.name() + " does not answer at port " + port + "; " + log() + " says: " + errors());
+                            command.name() + " does not answer at port " + port + "; " + log() + " says: " + errorSummary());
                 }
                 Processes.pause();
             }

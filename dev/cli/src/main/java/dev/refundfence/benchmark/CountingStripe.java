@@ -23,12 +23,12 @@ import java.util.concurrent.locks.LockSupport;
  * The fake Stripe of a mass refund, with a record of its calls and refunds. It ignores idempotency keys, so that every second send
  * shows, and it does not enforce the rate limit, so that every excess shows. Thread-safe.
  */
-final class CountedStripe implements AutoCloseable {
-    static final String ADDRESS = "REFUNDS_PROVIDERS_STRIPE_BASE_URL";
-    static final String LIMIT = "REFUNDS_PROVIDERS_STRIPE_CALLS_PER_SECOND";
+final class CountingStripe implements AutoCloseable {
+    static final String BASE_URL_VARIABLE = "REFUNDS_PROVIDERS_STRIPE_BASE_URL";
+    static final String RATE_LIMIT_VARIABLE = "REFUNDS_PROVIDERS_STRIPE_CALLS_PER_SECOND";
 
-    private static final Duration READ = Duration.ofMillis(100);
-    private static final Duration REFUND = Duration.ofMillis(400);
+    private static final Duration READ_LATENCY = Duration.ofMillis(100);
+    private static final Duration REFUND_LATENCY = Duration.ofMillis(400);
 
     private final StandInStripe stripe = new StandInStripe();
     private final HttpClient webhooks =
@@ -36,7 +36,7 @@ final class CountedStripe implements AutoCloseable {
     private final Queue<Long> arrivals = new ConcurrentLinkedQueue<>();
     private final Map<String, Integer> timesPaid = new ConcurrentHashMap<>();
 
-    CountedStripe() throws IOException {
+    CountingStripe() throws IOException {
         stripe.commit(Breach.IGNORES_KEYS);
         stripe.observe(this::recordAndDelay);
     }
@@ -46,7 +46,7 @@ final class CountedStripe implements AutoCloseable {
         boolean isRefund = request.method().equals("POST");
         if (isRefund && reply.status() == 200) {
             try {
-                String key = Http.JSON
+                String key = BenchHttp.JSON
                         .readTree(reply.body())
                         .at("/metadata/operation_key")
                         .asText();
@@ -55,7 +55,7 @@ final class CountedStripe implements AutoCloseable {
                 throw new UncheckedIOException(e);
             }
         }
-        LockSupport.parkNanos((isRefund ? REFUND : READ).toNanos());
+        LockSupport.parkNanos((isRefund ? REFUND_LATENCY : READ_LATENCY).toNanos());
     }
 
     /**
@@ -63,7 +63,7 @@ final class CountedStripe implements AutoCloseable {
      */
     Map<String, String> settings(int callsPerSecond) {
         Map<String, String> settings =
-                new HashMap<>(Map.of(ADDRESS, "" + stripe.address(), LIMIT, "" + callsPerSecond));
+                new HashMap<>(Map.of(BASE_URL_VARIABLE, "" + stripe.address(), RATE_LIMIT_VARIABLE, "" + callsPerSecond));
         stripe.settings()
                 .forEach((key, value) -> settings.put(
                         "REFUNDS_PROVIDERS_STRIPE_" + key.replace('-', '_').toUpperCase(Locale.ROOT), value));
@@ -71,11 +71,11 @@ final class CountedStripe implements AutoCloseable {
     }
 
     void capture(String payment) {
-        stripe.capture(payment, Database.CAPTURED, "EUR");
+        stripe.capture(payment, BenchDatabase.CAPTURED_MINOR, "EUR");
     }
 
     /** The bank returns this payment's refund. Returns when the application has acknowledged the webhook. */
-    void giveBack(String payment, String applicationUrl) throws Exception {
+    void returnRefund(String payment, String applicationUrl) throws Exception {
         stripe.giveBack(payment);
         String event = stripe.event("evt_" + payment, "refund.failed", payment);
         URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
@@ -86,7 +86,7 @@ final class CountedStripe implements AutoCloseable {
      * The arrival times of the calls between these two {@link System#nanoTime} values, ascending, in seconds after
      * {@code from}.
      */
-    List<Double> calls(long from, long until) {
+    List<Double> callTimes(long from, long until) {
         return arrivals.stream()
                 .filter(time -> time - from >= 0 && until - time > 0)
                 .map(time -> (time - from) / 1e9)
@@ -99,7 +99,7 @@ final class CountedStripe implements AutoCloseable {
     }
 
     /** Counts the duplicates: an operation key that was paid three times counts as two. */
-    int paidTwice() {
+    int duplicates() {
         return timesPaid.values().stream().mapToInt(times -> times - 1).sum();
     }
 

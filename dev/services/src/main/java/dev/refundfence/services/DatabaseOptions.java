@@ -12,27 +12,27 @@ import java.util.List;
  * @param durable whether a confirmed COMMIT survives a power cut. Without that, tests are several times faster, and a
  *     killed server process still loses nothing. This needs {@code innodb_flush_log_at_trx_commit=2}: with 0, a kill
  *     was measured to lose thousands of confirmed commits.
- * @param kept whether a later run needs the data, which rules out a container of Testcontainers
+ * @param persistent whether a later run needs the data, which rules out a container of Testcontainers
  */
-public record DatabasePlace(Path folder, int port, boolean durable, boolean kept) {
+public record DatabaseOptions(Path folder, int port, boolean durable, boolean persistent) {
     /** A durable server on a free port, whose data a later run can use. */
-    public static DatabasePlace kept(Path folder) {
-        return new DatabasePlace(folder, 0, true, true);
+    public static DatabaseOptions persistent(Path folder) {
+        return new DatabaseOptions(folder, 0, true, true);
     }
 
     /** A server on a free port that flushes each commit as in production. Its data is needed only for this run. */
-    public static DatabasePlace durable(Path folder) {
-        return new DatabasePlace(folder, 0, true, false);
+    public static DatabaseOptions durable(Path folder) {
+        return new DatabaseOptions(folder, 0, true, false);
     }
 
     /** A server for tests, on a free port. It does not flush commits to the disk. */
-    public static DatabasePlace relaxed(Path folder) {
-        return new DatabasePlace(folder, 0, false, false);
+    public static DatabaseOptions nonDurable(Path folder) {
+        return new DatabaseOptions(folder, 0, false, false);
     }
 
     /** A subfolder for one server product, because MySQL and MariaDB cannot read each other's files. */
-    DatabasePlace within(String name) {
-        return new DatabasePlace(Folders.createPrivate(folder.resolve(name)), port, durable, kept);
+    DatabaseOptions inSubfolder(String name) {
+        return new DatabaseOptions(Folders.createPrivate(folder.resolve(name)), port, durable, persistent);
     }
 
     /** The options of every server that we start, in a container or not. */

@@ -2,22 +2,22 @@ package dev.refundfence.ledger.book;
 
 import static dev.refundfence.ledger.schema.Tables.WALLETS;
 
-import dev.refundfence.ledger.book.Wallets.Opening;
+import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import java.util.Optional;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Record;
 
 /** The statements on {@code wallets}, inside the transaction that {@code sql} belongs to. */
-final class Balances {
+final class WalletRows {
 
     private final DSLContext sql;
 
-    Balances(DSLContext sql) {
+    WalletRows(DSLContext sql) {
         this.sql = sql;
     }
 
-    void insert(Opening opening) {
+    void insert(OpenRequest opening) {
         sql.insertInto(WALLETS)
                 .set(WALLETS.SCOPE, opening.scope())
                 .set(WALLETS.ACCOUNT_ID, opening.accountId())
@@ -32,18 +32,18 @@ final class Balances {
      * and these transactions never insert a wallet.
      */
     Optional<Wallet> lock(String scope, String accountId) {
-        return sql.selectFrom(WALLETS).where(is(scope, accountId)).forUpdate().fetchOptional(Balances::read);
+        return sql.selectFrom(WALLETS).where(hasKey(scope, accountId)).forUpdate().fetchOptional(WalletRows::read);
     }
 
     Optional<Wallet> find(String scope, String accountId) {
-        return sql.selectFrom(WALLETS).where(is(scope, accountId)).fetchOptional(Balances::read);
+        return sql.selectFrom(WALLETS).where(hasKey(scope, accountId)).fetchOptional(WalletRows::read);
     }
 
     /** Whether the wallet was opened with the currency and balance of {@code opening}. */
-    boolean wasOpenedAs(Opening opening) {
+    boolean wasOpenedAs(OpenRequest opening) {
         return sql.fetchExists(
                 WALLETS,
-                is(opening.scope(), opening.accountId())
+                hasKey(opening.scope(), opening.accountId())
                         .and(WALLETS.CURRENCY.eq(opening.currency()))
                         .and(WALLETS.OPENING_MINOR.eq(opening.balanceMinor())));
     }
@@ -52,12 +52,12 @@ final class Balances {
     void add(String scope, String accountId, long amountMinor) {
         int rows = sql.update(WALLETS)
                 .set(WALLETS.BALANCE_MINOR, WALLETS.BALANCE_MINOR.plus(amountMinor))
-                .where(is(scope, accountId))
+                .where(hasKey(scope, accountId))
                 .execute();
-        Entries.requireOneRow(rows, "wallet", scope + "/" + accountId);
+        EntryRows.requireOneRow(rows, "wallet", scope + "/" + accountId);
     }
 
-    private static Condition is(String scope, String accountId) {
+    private static Condition hasKey(String scope, String accountId) {
         return WALLETS.SCOPE.eq(scope).and(WALLETS.ACCOUNT_ID.eq(accountId));
     }
 

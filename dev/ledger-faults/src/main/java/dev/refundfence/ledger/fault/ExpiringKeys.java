@@ -25,23 +25,23 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Profile({"dev", "test"})
-class ForgottenKeys {
+class ExpiringKeys {
 
     private static final int UUID_LENGTH = 36;
     private static final int MAX_KEY = 80;
 
-    private final Map<EntryKey, Instant> from = new ConcurrentHashMap<>();
+    private final Map<EntryKey, Instant> expiries = new ConcurrentHashMap<>();
     private final LedgerTransactions transactions;
     private final Clock clock;
 
-    ForgottenKeys(LedgerTransactions transactions, Clock clock) {
+    ExpiringKeys(LedgerTransactions transactions, Clock clock) {
         this.transactions = transactions;
         this.clock = clock;
     }
 
     /** Expires the key after {@code ms} milliseconds; at once if null. */
-    void forget(EntryKey key, @Nullable Long ms) {
-        from.put(key, clock.instant().plus(Duration.ofMillis(ms == null ? 0 : ms)));
+    void expireAfter(EntryKey key, @Nullable Long ms) {
+        expiries.put(key, clock.instant().plus(Duration.ofMillis(ms == null ? 0 : ms)));
     }
 
     /**
@@ -49,23 +49,23 @@ class ForgottenKeys {
      * until it ends, because it is ended by key.
      */
     void expireIfDue(EntryKey key) {
-        Instant forgotten = from.get(key);
+        Instant expiry = expiries.get(key);
         // Only one of several concurrent requests may rename: a second would rename the entry that the first has just
         // booked.
-        if (forgotten == null || forgotten.isAfter(clock.instant()) || !from.remove(key, forgotten)) {
+        if (expiry == null || expiry.isAfter(clock.instant()) || !expiries.remove(key, expiry)) {
             return;
         }
-        if (!isMovedAside(key)) {
-            from.putIfAbsent(key, forgotten);
+        if (!tryToRename(key)) {
+            expiries.putIfAbsent(key, expiry);
         }
     }
 
-    private boolean isMovedAside(EntryKey key) {
-        String aside = prefix(key.txId()) + UUID.randomUUID();
+    private boolean tryToRename(EntryKey key) {
+        String renamed = expiredPrefix(key.txId()) + UUID.randomUUID();
         Field<String> answer =
-                DSL.field("JSON_SET({0}, '$.tx_id', {1})", String.class, WALLET_TX.RESPONSE, DSL.val(aside));
+                DSL.field("JSON_SET({0}, '$.tx_id', {1})", String.class, WALLET_TX.RESPONSE, DSL.val(renamed));
         return transactions.write(sql -> sql.update(WALLET_TX)
-                        .set(WALLET_TX.TX_ID, aside)
+                        .set(WALLET_TX.TX_ID, renamed)
                         .set(WALLET_TX.RESPONSE, answer)
                         .where(WALLET_TX.SCOPE.eq(key.scope()))
                         .and(WALLET_TX.TX_ID.eq(key.txId()))
@@ -75,21 +75,21 @@ class ForgottenKeys {
     }
 
     /** The condition for the entries that have this key, or had it before it expired. */
-    static Condition everUnder(String key) {
-        String prefix = prefix(key);
+    static Condition hasOrHadKey(String key) {
+        String prefix = expiredPrefix(key);
         // The length is checked too, because a key with a colon can be a prefix of another key's generated name.
-        Condition aside = WALLET_TX
+        Condition renamed = WALLET_TX
                 .TX_ID
                 .startsWith(prefix)
                 .and(DSL.length(WALLET_TX.TX_ID).eq(prefix.length() + UUID_LENGTH));
-        return WALLET_TX.TX_ID.eq(key).or(aside);
+        return WALLET_TX.TX_ID.eq(key).or(renamed);
     }
 
     /**
      * The start of the name that an entry gets when its key expires; a UUID follows. A long key is cut and gets a hash
      * of itself, so that the name fits the column and stays unique.
      */
-    private static String prefix(String key) {
+    private static String expiredPrefix(String key) {
         String name = key.length() <= MAX_KEY
                 ? key
                 : key.substring(0, MAX_KEY - UUID_LENGTH)

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
             "Any --key=value is a setting of the ledger, e.g. --server.port=8090. The database is LEDGER_DB_URL with",
             "LEDGER_DB_USER and LEDGER_DB_PASSWORD, else that of the stack's folder."
         })
-final class Ledger implements Callable<Integer> {
+final class LedgerSubcommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "verify|SETTING", description = "verify, or --key=value")
     private List<String> arguments = new ArrayList<>();
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     current in look-ups)
  * @param replayed true if an earlier request stored this result
  */
-public record Answer(
+public record EntryResult(
         Op op,
         Status status,
         String txId,
@@ -30,16 +30,16 @@ public record Answer(
         boolean replayed) {
 
     /** The entry's result after a change of its status, with the balance and the refunded amount after that change. */
-    Answer changed(Status now, long balanceNow, long refundedNow) {
-        return new Answer(op, now, txId, refTx, accountId, amountMinor, currency, balanceNow, refundedNow, false);
+    EntryResult withStatus(Status now, long balanceNow, long refundedNow) {
+        return new EntryResult(op, now, txId, refTx, accountId, amountMinor, currency, balanceNow, refundedNow, false);
     }
 
-    Answer asReplay() {
-        return new Answer(op, status, txId, refTx, accountId, amountMinor, currency, balanceMinor, refundedMinor, true);
+    EntryResult asReplay() {
+        return new EntryResult(op, status, txId, refTx, accountId, amountMinor, currency, balanceMinor, refundedMinor, true);
     }
 
-    Answer withRefunded(long refundedNow) {
-        return new Answer(
+    EntryResult withRefunded(long refundedNow) {
+        return new EntryResult(
                 op, status, txId, refTx, accountId, amountMinor, currency, balanceMinor, refundedNow, replayed);
     }
 }

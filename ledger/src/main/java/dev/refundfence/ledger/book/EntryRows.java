@@ -19,7 +19,7 @@ import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
 /** The statements on {@code wallet_tx}, inside the transaction that {@code sql} belongs to. */
-final class Entries {
+final class EntryRows {
 
     // Placeholder: a settlement's wallet and amount come from its debit, which is read after the insert.
     private static final Movement MOVEMENT_PLACEHOLDER = new Movement("", 0, "");
@@ -31,7 +31,7 @@ final class Entries {
 
     private final DSLContext sql;
 
-    Entries(DSLContext sql) {
+    EntryRows(DSLContext sql) {
         this.sql = sql;
     }
 
@@ -52,7 +52,7 @@ final class Entries {
                     .set(WALLET_TX.AMOUNT_MINOR, movement.amountMinor())
                     .set(WALLET_TX.CURRENCY, movement.currency())
                     .set(WALLET_TX.REQUEST_HASH, order.hash())
-                    .set(WALLET_TX.REF_TX, order.referenced())
+                    .set(WALLET_TX.REF_TX, order.referencedDebit())
                     .set(WALLET_TX.STATUS, Status.PENDING.name())
                     .execute();
             return true;
@@ -90,7 +90,7 @@ final class Entries {
     }
 
     /** Writes the first result into an entry that this transaction inserted. */
-    void decide(EntryKey key, Cause cause, Answer answer) {
+    void writeFirstResult(EntryKey key, Cause cause, EntryResult answer) {
         StateTable.ENTRIES.require(null, cause, answer.status());
         // A tombstone is inserted with its final status; only its response is missing.
         Status before = cause == Cause.TOMBSTONE ? Status.CANCELLED : Status.PENDING;
@@ -98,13 +98,13 @@ final class Entries {
     }
 
     /** Changes an existing entry, if it still has the status that was read. */
-    void change(StoredEntry seen, Cause cause, Answer answer) {
+    void change(StoredEntry seen, Cause cause, EntryResult answer) {
         StateTable.ENTRIES.require(seen.status(), cause, answer.status());
         write(seen.key(), seen.status(), answer);
     }
 
     /** Stores the result if the entry still has the status {@code before}, and queues its webhook event. */
-    private void write(EntryKey key, Status before, Answer answer) {
+    private void write(EntryKey key, Status before, EntryResult answer) {
         int rows = sql.update(WALLET_TX)
                 .set(WALLET_TX.ACCOUNT_ID, answer.accountId())
                 .set(WALLET_TX.AMOUNT_MINOR, answer.amountMinor())
@@ -112,7 +112,7 @@ final class Entries {
                 .set(WALLET_TX.STATUS, answer.status().name())
                 .set(WALLET_TX.RESPONSE, StoredJson.write(answer))
                 .set(WALLET_TX.REFUNDED_MINOR, answer.refundedMinor())
-                .where(is(key))
+                .where(hasKey(key))
                 .and(WALLET_TX.STATUS.eq(before.name()))
                 .execute();
         requireOneRow(rows, "entry", key);
@@ -130,7 +130,7 @@ final class Entries {
                 .set(WALLET_TX.REFUNDED_MINOR, now.refundedMinor())
                 .set(WALLET_TX.PENDING_MINOR, now.pendingMinor())
                 .set(WALLET_TX.SETTLED_AT, now.settled() ? NOW : WALLET_TX.SETTLED_AT)
-                .where(is(debit.key()))
+                .where(hasKey(debit.key()))
                 .and(WALLET_TX.REFUNDED_MINOR.eq(seen.refundedMinor()))
                 .and(WALLET_TX.PENDING_MINOR.eq(seen.pendingMinor()))
                 // Settled is final.
@@ -144,20 +144,20 @@ final class Entries {
      * for a missing one fails on the primary key if the entry has appeared meanwhile.
      */
     boolean exists(EntryKey key) {
-        return sql.fetchExists(WALLET_TX, is(key));
+        return sql.fetchExists(WALLET_TX, hasKey(key));
     }
 
     Optional<StoredEntry> find(EntryKey key) {
-        return sql.selectFrom(WALLET_TX).where(is(key)).fetchOptional(Entries::read);
+        return sql.selectFrom(WALLET_TX).where(hasKey(key)).fetchOptional(EntryRows::read);
     }
 
     /** Locks an entry that is known to exist (entries are never deleted). */
     StoredEntry lock(EntryKey key) {
-        return lockIfThere(key).orElseThrow(() -> new IllegalStateException("an entry that was there is gone: " + key));
+        return lockIfExists(key).orElseThrow(() -> new IllegalStateException("an entry has disappeared: " + key));
     }
 
-    Optional<StoredEntry> lockIfThere(EntryKey key) {
-        return sql.selectFrom(WALLET_TX).where(is(key)).forUpdate().fetchOptional(Entries::read);
+    Optional<StoredEntry> lockIfExists(EntryKey key) {
+        return sql.selectFrom(WALLET_TX).where(hasKey(key)).forUpdate().fetchOptional(EntryRows::read);
     }
 
     /** The refunds of a debit in the order of their keys, after {@code afterTxId} if given. */
@@ -170,7 +170,7 @@ final class Entries {
                 .and(after)
                 .orderBy(WALLET_TX.TX_ID)
                 .limit(limit)
-                .fetch(Entries::read);
+                .fetch(EntryRows::read);
     }
 
     /** An update of a locked row must change exactly that row. Anything else is a bug, and the transaction rolls back. */
@@ -180,7 +180,7 @@ final class Entries {
         }
     }
 
-    private static Condition is(EntryKey key) {
+    private static Condition hasKey(EntryKey key) {
         return WALLET_TX.SCOPE.eq(key.scope()).and(WALLET_TX.TX_ID.eq(key.txId()));
     }
 

@@ -1,6 +1,6 @@
 package dev.refundfence.benchmark;
 
-import dev.refundfence.services.DatabasePlace;
+import dev.refundfence.services.DatabaseOptions;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Ports;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** What all contenders share: the database server and the provider. */
-final class Servers {
+final class SharedServers {
     static final Path LOGS = Folders.home()
             .resolve(".cache/bench/logs-" + ProcessHandle.current().pid());
 
@@ -27,33 +27,33 @@ final class Servers {
     final BenchCommand options;
     final Path folder = Folders.temporary("run");
     final String secret = UUID.randomUUID().toString();
-    final Http http = new Http(Http.SCOPE, secret, Wait.LIMIT);
-    final Provider provider = new Provider();
+    final BenchHttp http = new BenchHttp(BenchHttp.SCOPE, secret, Wait.TIMEOUT);
+    final FakeLedger provider = new FakeLedger();
     final int providerPort = Ports.free();
     final DatabaseServer mysql;
     final Optional<ProcessHandle> mysqlProcess;
-    final Database database;
+    final BenchDatabase database;
 
     /** Host and port at which the contenders reach the database. */
     final String databaseAddress;
 
-    Servers(BenchCommand options) throws IOException, SQLException {
+    SharedServers(BenchCommand options) throws IOException, SQLException {
         this.options = options;
         progress.say("starting; logs in " + LOGS);
         Duration databaseDelay = Duration.ofMillis(options.databaseDelay);
-        mysql = DatabaseServer.start(progress, DatabasePlace.durable(folder));
+        mysql = DatabaseServer.start(progress, DatabaseOptions.durable(folder));
         mysqlProcess = Cpu.serverAt(mysql.where());
-        database = new Database(mysql.connectAsAdministrator());
+        database = new BenchDatabase(mysql.connectAsAdministrator());
         databaseAddress = databaseDelay.isZero()
                 ? mysql.where()
                 : "127.0.0.1:"
                         + new Router(Integer.parseInt(mysql.where().replaceFirst(".*:", "")), databaseDelay).port();
-        Http.serve(providerPort, provider::handle);
+        BenchHttp.serve(providerPort, provider::handle);
     }
 
     /** One line with the date, the machine and the database. */
-    String machine() {
+    String describeMachine() {
         return LocalDate.now(ZoneOffset.UTC) + ", " + Runtime.getRuntime().availableProcessors() + " cores, Java "
-                + Runtime.version().feature() + ", " + mysql.product() + " (" + database.durability() + ").\n";
+                + Runtime.version().feature() + ", " + mysql.product() + " (" + database.durabilitySettings() + ").\n";
     }
 }

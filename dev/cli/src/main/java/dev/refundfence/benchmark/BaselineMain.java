@@ -9,7 +9,7 @@ import java.util.Objects;
  * The main class of the three simpler designs that the benchmark compares with Refund Fence. It accepts the same refund
  * requests over HTTP, but checks no signature.
  */
-public final class Baseline {
+public final class BaselineMain {
     /** A refund request, in euro cents. {@code payment} is both our id of the payment and the provider's. */
     public record Refund(String key, String payment, long amountMinor) {}
 
@@ -20,7 +20,7 @@ public final class Baseline {
         void accept(Refund refund) throws SQLException;
     }
 
-    private Baseline() {}
+    private BaselineMain() {}
 
     /** The only argument is the name of a {@link Design}. */
     public static void main(String[] arguments) throws IOException, SQLException {
@@ -29,26 +29,26 @@ public final class Baseline {
         Intake intake = design == Design.BARE
                 ? BareLoop.start(steps)
                 : NaiveWorkflow.startWorker(steps, design == Design.LOCAL);
-        Http.serve(Integer.parseInt(setting("SERVER_PORT")), exchange -> {
+        BenchHttp.serve(Integer.parseInt(environmentVariable("SERVER_PORT")), exchange -> {
             if (exchange.getRequestMethod().equals("GET")) {
-                Http.reply(exchange, 200, "{\"status\":\"UP\"}");
+                BenchHttp.reply(exchange, 200, "{\"status\":\"UP\"}");
                 return;
             }
-            JsonNode order = Http.JSON.readTree(exchange.getRequestBody());
+            JsonNode body = BenchHttp.JSON.readTree(exchange.getRequestBody());
             intake.accept(new Refund(
                     exchange.getRequestHeaders().getFirst("Idempotency-Key"),
-                    order.path("payment_id").asText(),
-                    order.path("amount_minor").asLong()));
-            Http.reply(exchange, 201, "{\"state\":\"ready\"}");
+                    body.path("payment_id").asText(),
+                    body.path("amount_minor").asLong()));
+            BenchHttp.reply(exchange, 201, "{\"state\":\"ready\"}");
         });
     }
 
     /** Whether this process refunds at Stripe, within a rate limit. Otherwise it refunds at the ledger, without one. */
     static boolean usesStripe() {
-        return System.getenv(CountedStripe.ADDRESS) != null;
+        return System.getenv(CountingStripe.BASE_URL_VARIABLE) != null;
     }
 
-    static String setting(String name) {
+    static String environmentVariable(String name) {
         return Objects.requireNonNull(System.getenv(name), name);
     }
 }

@@ -8,37 +8,37 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
  * The ledger refuses to start, because its settings or its database are unsuitable. The exception carries the problem,
  * the fix and the exit status.
  */
-public final class StartRefused extends RuntimeException {
+public final class LedgerStartException extends RuntimeException {
 
-    static final String DATABASE = "Start MySQL 8.4 or newer (or MariaDB 11.4 or newer), or point the ledger at one:"
+    static final String DATABASE_FIX = "Start MySQL 8.4 or newer (or MariaDB 11.4 or newer), or point the ledger at one:"
             + " LEDGER_DB_URL=jdbc:mysql://host:port/schema, LEDGER_DB_USER, LEDGER_DB_PASSWORD.";
-    private static final String SETTINGS = "Give each client a secret that it shares with the ledger, for a client"
+    private static final String SETTINGS_FIX = "Give each client a secret that it shares with the ledger, for a client"
             + " named shop: LEDGER_CLIENTS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
 
     /**
      * The exit status for an unavailable service. It is not passed to Spring, which would publish it to a closed context and print a
      * second failure.
      */
-    static final int NO_SERVICE = 3;
+    static final int EXIT_NO_DATABASE = 3;
 
-    private static final int WRONG = 1;
+    private static final int EXIT_INVALID_SETTINGS = 1;
     private static final long serialVersionUID = 1L;
 
     private final String action;
     private final int exitCode;
 
-    private StartRefused(String message, String action, int exitCode, @Nullable Throwable cause) {
+    private LedgerStartException(String message, String action, int exitCode, @Nullable Throwable cause) {
         super(message, cause);
         this.action = action;
         this.exitCode = exitCode;
     }
 
-    static StartRefused database(String message, @Nullable Throwable cause) {
-        return new StartRefused(message, DATABASE, NO_SERVICE, cause);
+    static LedgerStartException database(String message, @Nullable Throwable cause) {
+        return new LedgerStartException(message, DATABASE_FIX, EXIT_NO_DATABASE, cause);
     }
 
-    static StartRefused settings(String faults) {
-        return new StartRefused("The ledger's settings are wrong: " + faults, SETTINGS, WRONG, null);
+    static LedgerStartException settings(String errors) {
+        return new LedgerStartException("The ledger's settings are wrong: " + errors, SETTINGS_FIX, EXIT_INVALID_SETTINGS, null);
     }
 
     String action() {
@@ -50,10 +50,10 @@ public final class StartRefused extends RuntimeException {
     }
 
     /** Prints it as a description and a fix instead of a stack trace. Named in {@code META-INF/spring.factories}. */
-    static class Analyzer extends AbstractFailureAnalyzer<StartRefused> {
+    static class Analyzer extends AbstractFailureAnalyzer<LedgerStartException> {
 
         @Override
-        protected FailureAnalysis analyze(Throwable rootFailure, StartRefused refused) {
+        protected FailureAnalysis analyze(Throwable rootFailure, LedgerStartException refused) {
             return new FailureAnalysis(String.valueOf(refused.getMessage()), refused.action, refused);
         }
     }

@@ -19,42 +19,42 @@ import java.util.function.UnaryOperator;
  * A fake provider's payments, refunds and disputes: what has really happened to the money, whatever its replies said.
  * Amounts are in ISO 4217's minor units, and at Stripe in Stripe's. Thread-safe.
  */
-public abstract class Records {
+public abstract class ProviderRecords {
 
     record Payment(String id, long captured, String currency) {}
 
     /** {@code references} holds the request's other fields, such as metadata, by the provider's field names. */
     record Refund(
-            String id, String payment, long amount, Map<String, String> references, String status, Instant madeAt) {
+            String id, String payment, long amount, Map<String, String> references, String status, Instant createdAt) {
 
-        Refund as(String now) {
-            return new Refund(id, payment, amount, references, now, madeAt);
+        Refund withStatus(String now) {
+            return new Refund(id, payment, amount, references, now, createdAt);
         }
 
         Refund plus(long more) {
-            return new Refund(id, payment, amount + more, references, status, madeAt);
+            return new Refund(id, payment, amount + more, references, status, createdAt);
         }
     }
 
     /** The provider's names for a refund's status: one for a paid refund, and several for a failed or returned one. */
-    record Words(String paid, List<String> unpaid) {}
+    record StatusNames(String paid, List<String> unpaid) {}
 
     /** The references of a refund that another system has made. */
-    static final Map<String, String> OF_OTHER_SYSTEM =
+    static final Map<String, String> OTHER_SYSTEMS_REFERENCES =
             Map.of("reference", "old-system/return-1", "invoice_id", "return-1", "metadata", "{\"return\":\"1\"}");
 
     final Map<String, Payment> payments = new HashMap<>();
     final Map<String, Long> authorised = new HashMap<>();
     final Map<String, String> disputes = new HashMap<>();
-    final Words words;
+    final StatusNames statusNames;
 
     private final Map<String, List<Refund>> refundsByPayment = new HashMap<>();
     private final Map<String, String> paymentByRefundId = new HashMap<>();
-    private Duration passed = Duration.ZERO;
+    private Duration clockOffset = Duration.ZERO;
     private InstantSource clock = InstantSource.system();
 
-    Records(Words words) {
-        this.words = words;
+    ProviderRecords(StatusNames statusNames) {
+        this.statusNames = statusNames;
     }
 
     /** A payment id in the provider's form. */
@@ -63,14 +63,14 @@ public abstract class Records {
     abstract String refundId(int number);
 
     /** Called under the lock whenever a refund is made or changes. */
-    abstract void changed(Refund refund);
+    abstract void onRefundChanged(Refund refund);
 
     /** Called under the lock whenever a payment's dispute is opened or changes. */
-    abstract void disputed(Payment payment, String status);
+    abstract void onDisputeChanged(Payment payment, String status);
 
     /** The status in which a refund starts. */
-    String usualStatus() {
-        return words.paid();
+    String initialStatus() {
+        return statusNames.paid();
     }
 
     /** Adds a captured payment. */
@@ -95,14 +95,14 @@ public abstract class Records {
      * @param withWebhook whether its event is created and sent now; an event about a later change is sent in any case
      * @return the provider's id of the refund
      */
-    public synchronized String refundByOtherSystem(String payment, long amount, Instant madeAt, boolean withWebhook) {
+    public synchronized String refundByOtherSystem(String payment, long amount, Instant createdAt, boolean withWebhook) {
         InstantSource present = clock;
         // The event must carry the refund's date too.
-        clock = InstantSource.fixed(madeAt.minus(passed));
+        clock = InstantSource.fixed(createdAt.minus(clockOffset));
         try {
-            Refund made = store(payment, amount, OF_OTHER_SYSTEM, words.paid());
+            Refund made = store(payment, amount, OTHER_SYSTEMS_REFERENCES, statusNames.paid());
             if (withWebhook) {
-                changed(made);
+                onRefundChanged(made);
             }
             return made.id();
         } finally {
@@ -112,18 +112,18 @@ public abstract class Records {
 
     /** Adds a refund as if it had been made in the provider's dashboard. */
     public synchronized void refundByHand(String payment, long amount) {
-        add(payment, amount, Map.of(), usualStatus());
+        addRefund(payment, amount, Map.of(), initialStatus());
     }
 
     /** Sets the status of all of this payment's refunds. {@code status} is the provider's name for it. */
     public synchronized void setStatus(String payment, String status) {
-        replaceRefunds(payment, refund -> refund.as(status));
-        of(payment).forEach(this::changed);
+        replaceRefunds(payment, refund -> refund.withStatus(status));
+        refundsOf(payment).forEach(this::onRefundChanged);
     }
 
     /** The bank returns all of this payment's refunds. */
     public void giveBack(String payment) {
-        setStatus(payment, words.unpaid().getFirst());
+        setStatus(payment, statusNames.unpaid().getFirst());
     }
 
     /**
@@ -133,13 +133,13 @@ public abstract class Records {
     public synchronized void dispute(String payment, String status) {
         disputes.put(payment, status);
         if (payments.containsKey(payment)) {
-            disputed(payment(payment), status);
+            onDisputeChanged(payment(payment), status);
         }
     }
 
     /** Moves the provider's clock forward, so that idempotency keys and access tokens expire. */
     public synchronized void passTime(Duration time) {
-        passed = passed.plus(time);
+        clockOffset = clockOffset.plus(time);
     }
 
     /** Replaces the provider's clock. */
@@ -149,25 +149,25 @@ public abstract class Records {
 
     /** The amounts of this payment's refunds that are paid or on their way. */
     public synchronized List<Long> moved(String payment) {
-        return of(payment).stream().filter(this::hasMoved).map(Refund::amount).toList();
+        return refundsOf(payment).stream().filter(this::isPaidOrPending).map(Refund::amount).toList();
     }
 
     /** The amounts of this payment's refunds that have failed or come back. */
     public synchronized List<Long> returned(String payment) {
-        return of(payment).stream()
-                .filter(refund -> !hasMoved(refund))
+        return refundsOf(payment).stream()
+                .filter(refund -> !isPaidOrPending(refund))
                 .map(Refund::amount)
                 .toList();
     }
 
     /** The provider's ids of all of this payment's refunds, oldest first. */
     public synchronized List<String> refundIds(String payment) {
-        return of(payment).stream().map(Refund::id).toList();
+        return refundsOf(payment).stream().map(Refund::id).toList();
     }
 
-    Refund add(String payment, long amount, Map<String, String> references, String status) {
+    Refund addRefund(String payment, long amount, Map<String, String> references, String status) {
         Refund made = store(payment, amount, references, status);
-        changed(made);
+        onRefundChanged(made);
         return made;
     }
 
@@ -182,16 +182,16 @@ public abstract class Records {
         refundsByPayment.getOrDefault(payment, new ArrayList<>()).replaceAll(change);
     }
 
-    boolean hasMoved(Refund refund) {
-        return !words.unpaid().contains(refund.status());
+    boolean isPaidOrPending(Refund refund) {
+        return !statusNames.unpaid().contains(refund.status());
     }
 
-    List<Refund> of(String payment) {
+    List<Refund> refundsOf(String payment) {
         return List.copyOf(refundsByPayment.getOrDefault(payment, List.of()));
     }
 
     Optional<Refund> refund(String id) {
-        return of(paymentByRefundId.getOrDefault(id, "")).stream()
+        return refundsOf(paymentByRefundId.getOrDefault(id, "")).stream()
                 .filter(refund -> refund.id().equals(id))
                 .findFirst();
     }
@@ -204,12 +204,12 @@ public abstract class Records {
         return moved(payment).stream().mapToLong(Long::longValue).sum();
     }
 
-    long left(String payment) {
+    long refundable(String payment) {
         return payment(payment).captured() - refunded(payment);
     }
 
     synchronized Instant now() {
-        return clock.instant().plus(passed);
+        return clock.instant().plus(clockOffset);
     }
 
     /** Formats a time as Adyen and PayPal do: in whole seconds, with the offset of their own time zone. */

@@ -3,7 +3,7 @@ package dev.refundfence.benchmark;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.ServiceMissingException;
 import dev.refundfence.services.TemporalCluster;
-import dev.refundfence.services.TemporalPlace;
+import dev.refundfence.services.TemporalOptions;
 import dev.refundfence.services.TemporalServer;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowClient;
@@ -17,19 +17,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /** One contender's own Temporal server, so that its measurements exclude the other contenders' timers and tables. */
-final class Temporal {
+final class ContenderTemporal {
     final String address;
     private final List<Optional<ProcessHandle>> processes;
     private final WorkflowClient client;
 
-    Temporal(Progress progress, Path folder, boolean production) {
+    ContenderTemporal(Progress progress, Path folder, boolean production) {
         if (production) {
             TemporalCluster cluster = TemporalCluster.start(progress, 1);
             address = "127.0.0.1:" + cluster.port(0);
             processes = cluster.processes().stream().map(Optional::of).toList();
         } else {
             TemporalServer server =
-                    TemporalServer.start(progress, new TemporalPlace(folder, 0, 0, TemporalPlace.Keeping.MEMORY));
+                    TemporalServer.start(progress, new TemporalOptions(folder, 0, 0, TemporalOptions.Storage.MEMORY));
             if (server.isEmbedded()) {
                 throw new ServiceMissingException(
                         "Temporal's test server cannot be measured; put temporal on the PATH");
@@ -42,7 +42,7 @@ final class Temporal {
 
     /** The server's CPU time in milliseconds. For the production server it includes that of its own MySQL. */
     double cpu() {
-        return processes.stream().mapToDouble(Cpu::of).sum();
+        return processes.stream().mapToDouble(Cpu::millis).sum();
     }
 
     static WorkflowClient connect(String address) {
@@ -51,7 +51,7 @@ final class Temporal {
     }
 
     static String workflowId(String key) {
-        return "refund/" + Http.SCOPE + "/" + key;
+        return "refund/" + BenchHttp.SCOPE + "/" + key;
     }
 
     /**
@@ -69,7 +69,7 @@ final class Temporal {
     /**
      * The mean numbers of history events and billable actions of {@code count} workflows, spread evenly over the keys.
      */
-    Map<Figure, Double> sampleHistories(List<String> keys, int count) {
+    Map<Metric, Double> sampleHistories(List<String> keys, int count) {
         double events = 0;
         double actions = 0;
         for (int i = 0; i < count; i++) {
@@ -78,7 +78,7 @@ final class Temporal {
             events += history.size();
             actions += billableActions(history);
         }
-        return Map.of(Figure.EVENTS, events / count, Figure.ACTIONS, actions / count);
+        return Map.of(Metric.HISTORY_EVENTS, events / count, Metric.BILLABLE_ACTIONS, actions / count);
     }
 
     /** Counts the actions that Temporal Cloud would bill for this history (https://docs.temporal.io/cloud/actions). */

@@ -7,9 +7,9 @@ import java.nio.file.Path;
  *
  * @param folder where the server writes its log, and its database file if it has one
  */
-public record TemporalPlace(Path folder, int port, int uiPort, Keeping keeping) {
+public record TemporalOptions(Path folder, int port, int uiPort, Storage storage) {
     /** Where the server stores its workflows. With a file, a workflow takes two to three times as long as in memory. */
-    public enum Keeping {
+    public enum Storage {
         /** Workflows are stored in a file and survive a restart. The web UI is on. */
         FILE_WITH_UI,
         /** Workflows are in memory and end with the server. The web UI is on. */
@@ -19,6 +19,6 @@ public record TemporalPlace(Path folder, int port, int uiPort, Keeping keeping) 
     }
 
     boolean withUi() {
-        return keeping != Keeping.MEMORY;
+        return storage != Storage.MEMORY;
     }
 }

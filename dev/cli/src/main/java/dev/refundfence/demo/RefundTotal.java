@@ -5,20 +5,20 @@ import java.math.BigDecimal;
 import java.util.Locale;
 
 /** A number of refunds and their total, in minor units of one currency. */
-record Sum(long count, long minor) {
+record RefundTotal(long count, long minor) {
 
-    static final Sum NOTHING = new Sum(0, 0);
+    static final RefundTotal ZERO = new RefundTotal(0, 0);
 
-    Sum plus(Sum other) {
-        return new Sum(count + other.count, minor + other.minor);
+    RefundTotal plus(RefundTotal other) {
+        return new RefundTotal(count + other.count, minor + other.minor);
     }
 
-    Sum and(long amountMinor) {
-        return new Sum(count + 1, minor + amountMinor);
+    RefundTotal plusRefund(long amountMinor) {
+        return new RefundTotal(count + 1, minor + amountMinor);
     }
 
     /** The total and the count, such as {@code 1,179.61 (9)}. Whole Taiwan dollars are written without cents. */
-    String show(String currency) {
+    String format(String currency) {
         BigDecimal amount = BigDecimal.valueOf(minor, Money.decimals(currency));
         int decimals = currency.equals("TWD") && minor % 100 == 0 ? 0 : amount.scale();
         return count == 0 ? "-" : String.format(Locale.ROOT, "%,." + decimals + "f (%d)", amount, count);

@@ -12,26 +12,26 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Reads the application's tables in plain SQL, so that the result does not depend on the code being demonstrated. */
-final class OurRecords implements AutoCloseable {
+final class ApplicationTables implements AutoCloseable {
 
     private final SingleConnectionDataSource connection;
     private final JdbcTemplate jdbc;
 
-    OurRecords(SchemaAccess access) {
+    ApplicationTables(SchemaAccess access) {
         connection = new SingleConnectionDataSource(access.url(), access.user(), access.password(), true);
         jdbc = new JdbcTemplate(connection);
     }
 
     /** Booked refunds by payment, without returned ones. */
-    Map<String, Sum> bookedByPayment() {
+    Map<String, RefundTotal> bookedByPayment() {
         String query = "SELECT payment_id, COUNT(*), SUM(amount_minor) FROM outflows WHERE booked_at IS NOT NULL"
                 + " AND state <> 'reversed' GROUP BY payment_id";
-        return byFirstColumn(query, (row, number) -> new Sum(row.getLong(2), row.getLong(3)));
+        return byFirstColumn(query, (row, number) -> new RefundTotal(row.getLong(2), row.getLong(3)));
     }
 
     /** Refunds by state. */
-    Map<String, Long> states() {
-        return counts("SELECT state, COUNT(*) FROM refund_jobs GROUP BY state");
+    Map<String, Long> refundsByState() {
+        return queryCounts("SELECT state, COUNT(*) FROM refund_jobs GROUP BY state");
     }
 
     /** Counts the refunds that were claimed and then failed or were returned. */
@@ -51,7 +51,7 @@ final class OurRecords implements AutoCloseable {
 
     /** The audit log's entries by action, in the order in which each first occurred. */
     Map<String, Long> operatorActions() {
-        return counts("SELECT action, COUNT(*) FROM operator_actions GROUP BY action ORDER BY MIN(id)");
+        return queryCounts("SELECT action, COUNT(*) FROM operator_actions GROUP BY action ORDER BY MIN(id)");
     }
 
     /**
@@ -62,8 +62,8 @@ final class OurRecords implements AutoCloseable {
     }
 
     /** The batch's progress in lines. {@code column} is {@code checked_lines} or {@code accepted_lines}. */
-    long batchCursor(long batchId, String column) {
-        return number("SELECT " + column + " FROM batches WHERE id = " + batchId);
+    long batchProgress(long batchId, String column) {
+        return queryNumber("SELECT " + column + " FROM batches WHERE id = " + batchId);
     }
 
     /** Counts a batch's refunds whose first send has begun. */
@@ -73,12 +73,12 @@ final class OurRecords implements AutoCloseable {
 
     /** Counts the provider calls that were begun, by kind: {@code send} or {@code reconcile}. */
     Map<String, Long> calls() {
-        return counts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
+        return queryCounts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
     }
 
     /** That refund's calls and their results, as in {@code attempt 2: look-up, succeeded}. */
     List<String> calls(String operationKey) {
-        return texts(
+        return queryTexts(
                 "SELECT CONCAT('attempt ', a.attempt, ': ', IF(a.kind = 'send', 'send', 'look-up'), ', ', a.outcome)"
                         + " FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
                         + " WHERE j.operation_key = ? AND a.outcome IS NOT NULL ORDER BY a.attempt",
@@ -86,7 +86,7 @@ final class OurRecords implements AutoCloseable {
     }
 
     String state(String operationKey) {
-        return texts("SELECT state FROM refund_jobs WHERE operation_key = ?", operationKey)
+        return queryTexts("SELECT state FROM refund_jobs WHERE operation_key = ?", operationKey)
                 .getFirst();
     }
 
@@ -101,19 +101,19 @@ final class OurRecords implements AutoCloseable {
                 provider);
     }
 
-    private List<String> texts(String query, String parameter) {
+    private List<String> queryTexts(String query, String parameter) {
         return jdbc.query(query, (row, number) -> row.getString(1), parameter);
     }
 
     private long count(String rows) {
-        return number("SELECT COUNT(*) FROM " + rows);
+        return queryNumber("SELECT COUNT(*) FROM " + rows);
     }
 
-    private long number(String query) {
+    private long queryNumber(String query) {
         return Objects.requireNonNull(jdbc.queryForObject(query, Long.class));
     }
 
-    private Map<String, Long> counts(String query) {
+    private Map<String, Long> queryCounts(String query) {
         return byFirstColumn(query, (row, number) -> row.getLong(2));
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP client and server of the load generator, the provider and the simpler contenders. */
-final class Http {
+final class BenchHttp {
     static final String SCOPE = "shop";
     static final String OTHER_SCOPE = "other";
     static final ObjectMapper JSON = new ObjectMapper();
@@ -35,7 +35,7 @@ final class Http {
         void handle(HttpExchange exchange) throws Exception;
     }
 
-    Http(String scope, String secret, Duration timeout) {
+    BenchHttp(String scope, String secret, Duration timeout) {
         this.signer = new Signer(scope, SigningSecret.of(secret));
         this.timeout = timeout;
     }

@@ -24,13 +24,13 @@ import org.springframework.web.client.RestClient;
  * Plays the operators who decide the demo's manual reviews, through the operator API. It proposes as the second
  * operator, so that the user can log in as the first one and approve.
  */
-final class Reviewer {
+final class DemoOperators {
 
-    private final RestClient desk;
+    private final RestClient proposer;
     private final RestClient approver;
 
-    Reviewer(Stack stack) {
-        desk = login(stack, stack.operators().second());
+    DemoOperators(Stack stack) {
+        proposer = login(stack, stack.operators().second());
         approver = login(stack, stack.operators().first());
     }
 
@@ -46,8 +46,8 @@ final class Reviewer {
 
     private record Reviews(List<Review> items) {}
 
-    private List<Review> open() {
-        Reviews open = desk.get().uri("/reviews").retrieve().body(Reviews.class);
+    private List<Review> openReviews() {
+        Reviews open = proposer.get().uri("/reviews").retrieve().body(Reviews.class);
         // The list also has cases, which are questions about closed refunds or payments. The demo ignores them.
         return open == null
                 ? List.of()
@@ -56,13 +56,13 @@ final class Reviewer {
                         .toList();
     }
 
-    int waiting() {
-        return open().size();
+    int openReviewCount() {
+        return openReviews().size();
     }
 
     /** Resolves every open review with another look-up. */
     void lookUpAgain() {
-        open().forEach(this::lookUpAgain);
+        openReviews().forEach(this::lookUpAgain);
     }
 
     private record Refund(String payment_id, long amount_minor, String currency) {}
@@ -80,10 +80,10 @@ final class Reviewer {
      *
      * @return for each refund that was closed as unpaid, a request to replace it under a new operation key
      */
-    List<RefundOrder> decideByTheTotal() {
+    List<RefundOrder> decideByRefundedTotal() {
         List<RefundOrder> again = new ArrayList<>();
-        for (Review review : open()) {
-            Details details = Objects.requireNonNull(desk.get()
+        for (Review review : openReviews()) {
+            Details details = Objects.requireNonNull(proposer.get()
                     .uri("/refunds/{scope}/{key}", review.scope(), review.operation_key())
                     .retrieve()
                     .body(Details.class));
@@ -141,14 +141,14 @@ final class Reviewer {
                 "moved_minor", order.amountMinor(),
                 "evidence", "the ledger's statement",
                 "reason", "the full amount was paid; only the answer was wrong");
-        open().stream()
+        openReviews().stream()
                 .filter(review -> review.operation_key().equals(order.operationKey()))
                 .forEach(review -> resolve(review, resolution).toBodilessEntity());
     }
 
     /** Restarts the refund's workflow, which is safe in any state. */
     void unwedge(RefundOrder order) {
-        post(desk, "/refunds/{scope}/{key}/unwedge", Map.of("reason", "no progress"), order.scope(), order.operationKey())
+        post(proposer, "/refunds/{scope}/{key}/unwedge", Map.of("reason", "no progress"), order.scope(), order.operationKey())
                 .toBodilessEntity();
     }
 
@@ -167,7 +167,7 @@ final class Reviewer {
     private RestClient.ResponseSpec resolve(Review review, Map<String, ?> resolution) {
         Map<String, Object> body = new HashMap<>(resolution);
         body.put("version", review.version());
-        return post(desk, "/reviews/{scope}/{key}/resolutions", body, review.scope(), review.operation_key());
+        return post(proposer, "/reviews/{scope}/{key}/resolutions", body, review.scope(), review.operation_key());
     }
 
     /** Prepares a POST of JSON. It is sent when the response is read. */

@@ -2,7 +2,7 @@ package dev.refundfence.demo;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.refundfence.app.cli.SignedRequests;
-import dev.refundfence.demo.ShopFiles.PaidOrder;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.signature.Signer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,11 +16,11 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 /** The ledger as the demo's provider, used over its HTTP API. */
-final class LedgerShop implements FaultyProvider {
+final class DemoLedger implements FaultyProvider {
 
     private final RestClient ledger;
 
-    LedgerShop(String baseUrl, Signer signer) {
+    DemoLedger(String baseUrl, Signer signer) {
         ledger = RestClient.builder()
                 .baseUrl(baseUrl)
                 .requestInterceptor(new SignedRequests(signer))
@@ -30,7 +30,7 @@ final class LedgerShop implements FaultyProvider {
 
     /** Opens the shopper's wallet and debits the order from it. */
     @Override
-    public void take(PaidOrder order) {
+    public void capture(ShopPayment order) {
         String account = order.account();
         long amount = order.capturedMinor();
         String currency = order.currency();
@@ -50,7 +50,7 @@ final class LedgerShop implements FaultyProvider {
     }
 
     @Override
-    public void inject(List<Scenario> scenarios) {
+    public void inject(List<FaultScenario> scenarios) {
         replaceFaults(scenarios.stream()
                 .flatMap(scenario -> scenario.faults().stream())
                 .toList());
@@ -60,7 +60,7 @@ final class LedgerShop implements FaultyProvider {
     void setFaults(String debit, List<Map<String, Object>> faults) {
         List<Map<String, Object>> all = new ArrayList<>(activeFaults());
         all.removeIf(fault -> debit.equals(fault.get("for_ref_tx")));
-        all.forEach(fault -> fault.remove("struck"));
+        all.forEach(fault -> fault.remove("injected"));
         for (Map<String, Object> fault : faults) {
             all.add(new HashMap<>(fault));
             all.getLast().put("for_ref_tx", debit);
@@ -79,36 +79,36 @@ final class LedgerShop implements FaultyProvider {
     private record Plan(List<Map<String, Object>> faults) {}
 
     /** Makes the debit final, so that the ledger declines its refunds from now on. */
-    void settle(String debit) {
+    void settleDebit(String debit) {
         post("/ledger/v1/settlements", "settles-" + debit, Map.of("ref_tx", debit));
     }
 
     @Override
     public List<Long> injectionCounts() {
         return activeFaults().stream()
-                .map(fault -> ((Number) fault.getOrDefault("struck", 0)).longValue())
+                .map(fault -> ((Number) fault.getOrDefault("injected", 0)).longValue())
                 .toList();
     }
 
     @Override
-    public Map<String, Sum> movedByPayment(List<PaidOrder> orders) {
+    public Map<String, RefundTotal> paidByPayment(List<ShopPayment> orders) {
         // The ledger also lists refused and returned refunds. Their refunded amount is 0.
         return refundsByPayment(orders, entry -> entry.refundedMinor() > 0);
     }
 
     @Override
-    public Map<String, Sum> returnedByPayment(List<PaidOrder> orders) {
+    public Map<String, RefundTotal> returnedByPayment(List<ShopPayment> orders) {
         return refundsByPayment(orders, entry -> entry.status().equals("RETURNED"));
     }
 
-    private Map<String, Sum> refundsByPayment(List<PaidOrder> orders, Predicate<Entry> wanted) {
-        Map<String, Sum> sums = new HashMap<>();
-        for (PaidOrder order : orders) {
+    private Map<String, RefundTotal> refundsByPayment(List<ShopPayment> orders, Predicate<Entry> wanted) {
+        Map<String, RefundTotal> sums = new HashMap<>();
+        for (ShopPayment order : orders) {
             // One page has 100 refunds, and the demo makes at most three for a payment.
-            Sum sum = get(Page.class, "/ledger/v1/debits/{debit}/refunds", order.debit()).items().stream()
+            RefundTotal sum = get(Page.class, "/ledger/v1/debits/{debit}/refunds", order.debit()).items().stream()
                     .filter(wanted)
                     .map(Entry::amountMinor)
-                    .reduce(Sum.NOTHING, Sum::and, Sum::plus);
+                    .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus);
             sums.put(order.paymentId(), sum);
         }
         return sums;
