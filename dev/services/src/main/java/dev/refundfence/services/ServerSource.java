@@ -2,6 +2,7 @@ package dev.refundfence.services;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -9,20 +10,14 @@ import java.util.stream.Stream;
 
 /** Where a database or Temporal server comes from, in the order in which we try. Each server is started by us, and is never an existing one. */
 enum ServerSource {
-    DOCKER("docker"),
-    PATH("path"),
-    CONDA_FORGE("conda-forge"),
+    DOCKER,
+    PATH,
+    CONDA_FORGE,
     /** MariaDB from a Maven artifact, and Temporal's test server inside the JVM. They need only a JDK. */
-    EMBEDDED("embedded");
+    EMBEDDED;
 
     /** The environment variable that limits and orders the sources, as in {@code TEST_SERVERS=docker,conda-forge}. */
     static final String VARIABLE = "TEST_SERVERS";
-
-    private final String id;
-
-    ServerSource(String id) {
-        this.id = id;
-    }
 
     /** The sources that the environment variable {@link #VARIABLE} names; all if it is not set. */
     static List<ServerSource> allowed() {
@@ -39,7 +34,7 @@ enum ServerSource {
 
     private static ServerSource byId(String id) {
         return Stream.of(values())
-                .filter(source -> source.id.equals(id))
+                .filter(source -> source.toString().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(VARIABLE + " names \"" + id + "\"; it takes any of "
                         + Stream.of(values()).map(ServerSource::toString).collect(Collectors.joining(","))));
@@ -74,8 +69,9 @@ enum ServerSource {
                 "no " + server + " could be started (" + String.join("; ", tried) + "). " + fix);
     }
 
+    /** The source's name in {@link #VARIABLE} and in messages, such as {@code conda-forge}. */
     @Override
     public String toString() {
-        return id;
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

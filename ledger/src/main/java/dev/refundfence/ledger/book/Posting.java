@@ -15,13 +15,13 @@ import org.jooq.DSLContext;
 final class Posting {
 
     private final EntryRows entries;
-    private final WalletRows balances;
+    private final WalletRows wallets;
     private final Order order;
     private final Movement movement;
 
     private Posting(DSLContext sql, Order order, Movement movement) {
         this.entries = new EntryRows(sql);
-        this.balances = new WalletRows(sql);
+        this.wallets = new WalletRows(sql);
         this.order = order;
         this.movement = movement;
     }
@@ -119,7 +119,7 @@ final class Posting {
     }
 
     private Optional<Wallet> lockWallet() {
-        return balances.lock(order.key().scope(), movement.accountId());
+        return wallets.lock(order.key().scope(), movement.accountId());
     }
 
     private Optional<Refusal> checkWallet(Optional<Wallet> wallet) {
@@ -138,7 +138,7 @@ final class Posting {
 
     private BookingResult moveAndStoreResult(Status status, long balance, long moved) {
         if (moved != 0) {
-            balances.add(order.key().scope(), movement.accountId(), moved);
+            wallets.add(order.key().scope(), movement.accountId(), moved);
         }
         EntryResult answer = new EntryResult(
                 order.op(),

@@ -14,12 +14,12 @@ import org.jooq.DSLContext;
 final class RefundChange {
 
     private final EntryRows entries;
-    private final WalletRows balances;
+    private final WalletRows wallets;
     private final Transition transition;
 
     RefundChange(DSLContext sql, Transition transition) {
         this.entries = new EntryRows(sql);
-        this.balances = new WalletRows(sql);
+        this.wallets = new WalletRows(sql);
         this.transition = transition;
     }
 
@@ -30,7 +30,7 @@ final class RefundChange {
 
     private ChangeResult change(StoredEntry refund) {
         StoredEntry debit = entries.lock(refund.debitKey());
-        long balance = balances.lock(refund.key().scope(), refund.movement().accountId())
+        long balance = wallets.lock(refund.key().scope(), refund.movement().accountId())
                 .orElseThrow()
                 .balanceMinor();
         Optional<NotAppliedReason> obstacle = Rules.obstacle(transition, refund, balance);
@@ -44,7 +44,7 @@ final class RefundChange {
         long moved = transition.balanceChange(amount);
         entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), amount));
         if (moved != 0) {
-            balances.add(refund.key().scope(), refund.movement().accountId(), moved);
+            wallets.add(refund.key().scope(), refund.movement().accountId(), moved);
         }
         // Money that left the wallet again is no longer refunded.
         EntryResult answer = refund.replay().withStatus(transition.to, balance + moved, Math.max(moved, 0));

@@ -43,10 +43,10 @@ public final class Wallets {
         return new OpenResult.NewlyOpened(new Wallet(opening.accountId(), opening.currency(), opening.balanceMinor()));
     }
 
-    private static OpenResult compareWithExisting(WalletRows balances, OpenRequest opening) {
+    private static OpenResult compareWithExisting(WalletRows wallets, OpenRequest opening) {
         // Wallets are never deleted, so the one that caused the duplicate key exists.
-        Wallet existing = balances.find(opening.scope(), opening.accountId()).orElseThrow();
-        if (balances.wasOpenedAs(opening)) {
+        Wallet existing = wallets.find(opening.scope(), opening.accountId()).orElseThrow();
+        if (wallets.wasOpenedAs(opening)) {
             return new OpenResult.AlreadyExists(existing);
         }
         String difference = existing.currency().equals(opening.currency())

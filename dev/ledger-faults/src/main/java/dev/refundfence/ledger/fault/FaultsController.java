@@ -5,15 +5,14 @@ import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.http.StrictQuery;
-import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Book.ChangeResult;
 import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.book.EntryKey;
+import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.fault.FaultPlan.PlanBody;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -40,7 +39,7 @@ class FaultsController implements WebMvcConfigurer {
         this.book = book;
     }
 
-    /** The totals of the money that really moved, over all callers. */
+    /** The money that really moved under one idempotency key. */
     record Movements(List<MovedMoney.Total> items) {}
 
     /**
@@ -67,10 +66,8 @@ class FaultsController implements WebMvcConfigurer {
     }
 
     @GetMapping("/movements")
-    Movements movements(
-            @RequestParam(required = false) @Nullable String key,
-            @RequestParam(name = "ref_tx", required = false) @Nullable String refTx) {
-        return new Movements(moved.totals(key, refTx));
+    Movements movements(@RequestParam String key) {
+        return new Movements(moved.totals(key));
     }
 
     @PostMapping("/status-changes")

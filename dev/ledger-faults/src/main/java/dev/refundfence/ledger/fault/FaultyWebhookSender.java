@@ -4,10 +4,10 @@ import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.http.webhook.WebhookSender;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Profile;
@@ -59,7 +59,7 @@ class FaultyWebhookSender implements WebhookSender {
     @Override
     public Tried send(Webhook webhook, DueEvent event) {
         String key = JSON.readTree(event.data()).path("tx_id").asString();
-        Tried tried = send(webhook, event, Optional.ofNullable(faults.get(key)));
+        Tried tried = send(webhook, event, faults.get(key));
         CountDownLatch waiting = awaited.get(key);
         if (tried instanceof Arrived && waiting != null) {
             waiting.countDown();
@@ -67,11 +67,9 @@ class FaultyWebhookSender implements WebhookSender {
         return tried;
     }
 
-    private Tried send(Webhook webhook, DueEvent event, Optional<FaultKind> fault) {
-        if (fault.isEmpty()) {
-            return real.send(webhook, event);
-        }
-        return switch (fault.get()) {
+    private Tried send(Webhook webhook, DueEvent event, @Nullable FaultKind fault) {
+        return switch (fault) {
+            case null -> real.send(webhook, event);
             // Reported as delivered, so it is never retried.
             case WEBHOOK_NEVER -> new Arrived();
             case WEBHOOK_TWICE -> {
@@ -81,7 +79,7 @@ class FaultyWebhookSender implements WebhookSender {
             // Failing the first try lets later events overtake this one.
             case WEBHOOK_LATE ->
                 event.tries() == 1 ? new Failed("held back by an injected fault") : real.send(webhook, event);
-            default -> throw new IllegalStateException("not a webhook fault: " + fault.get());
+            default -> throw new IllegalStateException("not a webhook fault: " + fault);
         };
     }
 }

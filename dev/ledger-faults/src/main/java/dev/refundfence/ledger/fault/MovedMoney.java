@@ -10,7 +10,6 @@ import java.util.List;
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
@@ -43,26 +42,19 @@ class MovedMoney {
      */
     record Total(String currency, String op, long count, long sumMinor) {}
 
-    /**
-     * The totals over all callers.
-     *
-     * @param key counts only the entries that have or had this key; null for all
-     * @param refTx counts only the refunds of this debit; null for all entries
-     */
-    List<Total> totals(@Nullable String key, @Nullable String refTx) {
-        Condition meant = DSL.and(
-                key == null ? DSL.noCondition() : ExpiringKeys.hasOrHadKey(key),
-                refTx == null ? DSL.noCondition() : WALLET_TX.REF_TX.eq(refTx));
-        Condition there = WAS_BOOKED.and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()))
+    /** The totals of the entries that have or had this key, over all callers. */
+    List<Total> totals(String key) {
+        Condition hasKey = ExpiringKeys.hasOrHadKey(key);
+        Condition booked = WAS_BOOKED.and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()))
                 .and(AMOUNT.gt(0L))
-                .and(meant);
+                .and(hasKey);
         var movements = DSL.select(WALLET_TX.CURRENCY, WALLET_TX.OP, AMOUNT.as("amount"))
                 .from(WALLET_TX)
-                .where(there)
+                .where(booked)
                 .unionAll(DSL.select(WALLET_TX.CURRENCY, DSL.inline(RETURN), WALLET_TX.AMOUNT_MINOR)
                         .from(WALLET_TX)
                         .where(RETURNED)
-                        .and(meant))
+                        .and(hasKey))
                 .asTable("movement");
         Field<String> currency = movements.field("currency", String.class);
         Field<String> op = movements.field("op", String.class);

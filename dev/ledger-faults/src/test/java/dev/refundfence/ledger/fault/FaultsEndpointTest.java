@@ -28,6 +28,6 @@ class FaultsEndpointTest {
     @Test
     void unknown_query_parameter_is_refused() {
         Caller caller = Caller.fresh(DevLedger.RUNNING);
-        assertThat(caller.get("/ledger/_faults/movements?refTx=a").code()).isEqualTo("parameter_invalid");
+        assertThat(caller.get("/ledger/_faults/movements?key=a&refTx=a").code()).isEqualTo("parameter_invalid");
     }
 }

@@ -51,7 +51,7 @@ class LongWorkTest {
         client.refund(key);
         awaitStatus("refund-1", "OK");
         awaitStatus(key, "FAILED");
-        assertThat(client.moved("ref_tx=pay-1&key=" + key)).isEqualTo("0/0");
+        assertThat(client.moved("key=" + key)).isEqualTo("0/0");
         assertThat(client.balance()).isEqualTo(600);
     }
 
@@ -143,17 +143,6 @@ class LongWorkTest {
         assertThat(client.moved("key=" + key)).isEqualTo("2/101");
         assertThat(client.moved("key=" + far + "1")).isEqualTo("2/101");
         assertThat(ledger.audit().differences()).isEmpty();
-    }
-
-    @Test
-    void movements_are_told_of_one_debit() {
-        client.caller().debit("pay-2", 50);
-        client.caller().refund("refund-2", "pay-2", 50);
-        client.refund(client.caller().scope());
-        assertThat(client.moved("key=" + client.caller().scope() + "&ref_tx=pay-1"))
-                .isEqualTo("1/100");
-        assertThat(client.moved("key=" + client.caller().scope() + "&ref_tx=pay-2"))
-                .isEqualTo("0/0");
     }
 
     @Test
