@@ -186,7 +186,10 @@ final class Benchmark {
                 .sum();
     }
 
-    /** Waits a few seconds for JIT compilers and servers to go idle. Later work shows in {@link Metric#IDLE_CONTENDERS_CPU}. */
+    /**
+     * Waits a few seconds for JIT compilers and servers to go idle. Work that goes on for longer shows in
+     * {@link Metric#IDLE_CONTENDERS_CPU}.
+     */
     private void awaitIdle() throws InterruptedException {
         long began = System.nanoTime();
         double before;

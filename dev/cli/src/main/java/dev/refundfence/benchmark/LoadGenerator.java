@@ -96,7 +96,9 @@ final class LoadGenerator {
         }
     }
 
-    /** Waits for the restarted contender to finish the refunds of {@link #killWithCallsInFlight}, and counts duplicates. */
+    /**
+     * Waits for the restarted contender to finish the refunds that were in flight at its kill, and counts duplicates.
+     */
     Map<Metric, Double> awaitRecovery(int calls) throws Exception {
         contender.worker.awaitReady();
         awaitFinished();

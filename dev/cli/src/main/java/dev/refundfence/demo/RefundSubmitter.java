@@ -68,8 +68,8 @@ final class RefundSubmitter implements AutoCloseable {
     }
 
     /**
-     * Submits all requests. {@code atHalfWay} runs on another thread once half of them have a response, and has ended when
-     * this returns.
+     * Submits all requests. {@code atHalfWay} runs on another thread once half of them have a response, and has ended
+     * when this returns.
      */
     Result submit(List<RefundOrder> orders, Runnable atHalfWay) {
         Queue<RefundOrder> accepted = new ConcurrentLinkedQueue<>();

@@ -9,8 +9,8 @@ import org.jooq.DSLContext;
 
 /**
  * Books one request inside one transaction. Rows are always locked in this order: the request's own entry, the debit,
- * the wallet. After a {@link BookingResult.Refused} the request's entry is still inserted, so the transaction must be rolled
- * back.
+ * the wallet. After a {@link BookingResult.Refused} the request's entry is still inserted, so the transaction must be
+ * rolled back.
  */
 final class Posting {
 
