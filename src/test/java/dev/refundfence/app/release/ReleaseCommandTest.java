@@ -44,8 +44,10 @@ class ReleaseCommandTest {
         assertThat(shell("echo '## 1.2.3' >CHANGELOG.md && sh .ci/release"))
                 .contains("not committed")
                 .endsWith("exit 1");
+        assertThat(shell(COMMIT + "sh .ci/release")).contains("--freeze").endsWith("exit 1");
         assertThat(shell("""
-                mkdir bin
+                mkdir -p bin dev/compatibility/baseline
+                echo histories/1.2.3/a.json >dev/compatibility/baseline/files.sha256
                 echo 'exit 1' | tee bin/docker >bin/podman && chmod +x bin/*
                 """ + COMMIT + "PATH=$PWD/bin:$PATH sh .ci/release"))
                 .contains("--no-image")
