@@ -286,13 +286,14 @@ class PersonalContentTest {
                                 outside));
 
         String transferred = store.payment();
-        store.resolutions.reject(
-                desk.waiting(desk.proposal(
-                        transferred,
-                        Resolution.RECORD_TRANSFER,
-                        new Proposal.Details(null, 700L, null, null, null, null))),
-                NAME,
-                "bob");
+        var payment = new Subject.OfPayment(SHOP, transferred);
+        desk.apply(new Proposal(
+                payment,
+                store.resolutions.standing(payment).version(),
+                Resolution.RECORD_TRANSFER,
+                new Proposal.Details(null, 700L, null, null, null, null),
+                new Proposal.Grounds(NAME, NAME),
+                "ann"));
 
         return List.of(
                 inBatch,

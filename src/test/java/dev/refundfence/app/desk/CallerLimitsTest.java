@@ -290,10 +290,10 @@ class CallerLimitsTest {
                 case "effect" -> request.effect();
                 case "hex" -> "%016x".formatted(review);
                 case "digest" -> "d".repeat(64);
-                case "running" -> upload("state = 'running', started_at = UTC_TIMESTAMP(6)");
+                case "running" -> upload("state = 'running', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6)");
                 case "paused" ->
                     upload(
-                            "state = 'paused', pause = 'operator', started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");
+                            "state = 'paused', pause = 'operator', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");
                 case "pausedAt" -> "2020-01-01T00:00:00Z";
                 default -> throw new IllegalArgumentException(name);
             };

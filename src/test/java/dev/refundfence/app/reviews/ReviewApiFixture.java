@@ -168,6 +168,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(
                             PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
+                    beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of()));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(WorkList.class, () -> new WorkList(transactions));
                     beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));

@@ -90,7 +90,7 @@ final class Compose {
         Child.run(List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN);
         Map<String, String> secrets = new HashMap<>();
         Folders.lines(file).stream()
-                .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET)=.+"))
+                .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET|KEY)=.+"))
                 .map(line -> line.split("=", 2))
                 .forEach(pair -> secrets.put(pair[0], pair[1]));
         return secrets;
