@@ -1,5 +1,6 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
@@ -34,9 +35,14 @@ public record OrderSteps(OrderVerifier verifier, RefundRequests requests, Cancel
                 order.encryptedText() == null ? order : verifier.decrypt(order).orElse(order);
         return switch (RefundOrders.parse(plain)) {
             case RefundOrders.Parsed(RefundRequest request) -> {
-                // An encryptedText that could not be decrypted is still in the order, so the signature does not match.
                 AcceptAnswer.Refused refusal =
                         verifier.refusal(request.key().scope(), plain.signature(), signer -> signer.refund(plain));
+                // With allow-unsigned-orders no signature is checked, and an unreadable reason would be dropped in silence.
+                if (refusal == null && plain.encryptedText() != null) {
+                    refusal = new AcceptAnswer.Refused(
+                            RefusalCode.SIGNATURE_INVALID,
+                            "encryptedText: it was not made for this order; let RefundClient set it");
+                }
                 yield refusal == null ? signed.accept(request, null) : unsigned.apply(request, refusal);
             }
             case RefundOrders.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
