@@ -34,7 +34,8 @@ class ArchitectureTest {
             List.of("job"),
             List.of("inbox", "intake"),
             List.of("review"),
-            List.of("query", "operations", "settlement", "batch"));
+            List.of("query", "settlement", "batch"),
+            List.of("operations"));
 
     /** Public only so that the store's other packages can use them. */
     private static final List<String> STORE_INTERNALS = List.of(
