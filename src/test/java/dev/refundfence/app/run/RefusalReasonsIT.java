@@ -91,7 +91,7 @@ class RefusalReasonsIT {
         assertThat(scene.awaitDecision()).isEqualTo("manual_review refusal_unclear");
         assertThat(scene.page(desk)).contains("a_new_code", "Ask the bank.");
         assertThat(OPERATORS.get("/refunds/" + SCOPE + "/" + scene.name()).raw().body())
-                .contains("a_new_code: Ask the bank.");
+                .contains("\"detail\":\"a_new_code\",\"reason\":\"Ask the bank.\"");
         assertThat(OPERATORS
                         .propose(SCOPE, scene.name(), "paid_another_way", "")
                         .text("code"))
