@@ -82,11 +82,9 @@ class OperatorAccessTest {
     @ParameterizedTest
     @MethodSource("routes")
     void no_route_ignores_an_unknown_or_repeated_query_parameter(String method, String path) {
-        // This fixture has no Temporal, and so no controller for unwedge.
-        String refusal = path.endsWith("/unwedge") ? "404 not_found" : "400 parameter_invalid";
         for (String query : List.of("?dry_run=true", "?provider=a&provider=b")) {
             assertThat(send(method, path + query, "Content-Type", "application/json"))
-                    .isEqualTo(refusal);
+                    .isEqualTo("400 parameter_invalid");
         }
     }
 

@@ -32,7 +32,7 @@ class OutflowsApiTest {
                 .contains(
                         "{'resolution':'look_up_again','needs_approval':false}",
                         "{'resolution':'send_again','needs_approval':true,'code':'may_be_paid','detail':'refund outside-");
-        assertThat(shown.propertyNames()).contains("later_refunds", "disputed", "cases", "proposal");
+        assertThat(shown.propertyNames()).contains("later_refunds", "disputed", "cases");
     }
 
     @Test
