@@ -314,7 +314,7 @@ class DeskDayIT {
         ann.page.clock().runFor(10_000);
 
         ann.page.getByText("Your session has ended.").waitFor();
-        assertThat(ann.follow("Log in again").text()).contains("Log in to go on");
+        assertThat(ann.follow("Log in again").page.url()).contains("/desk/login");
     }
 
     @Test
