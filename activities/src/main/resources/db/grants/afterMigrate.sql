@@ -6,8 +6,8 @@ GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, c
     reserved_minor, refunded_minor, outside_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version, first_refused_at, plain) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
-    lane, wake_at, permits, provider_key, key_renewed_after, waits_for, waiting_since,
-    not_before, cleared_epoch, cancel_requested, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
+    lane, wake_at, permits, provider_key, key_renewed_after_attempt, waits_for, waiting_since,
+    not_before, doubt_cleared_epoch, cancel_requested, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, cancelled_lines, runner, runner_until,
@@ -25,10 +25,10 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.read_requests TO ${accounts}
 GRANT SELECT, INSERT, UPDATE (accepted), DELETE ON `${schema}`.cases TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.suspect_answers TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at, newest_shown) ON `${schema}`.review_resolutions TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at, newest_id_shown_to_approver) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.closed_gaps TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.closed_webhook_gaps TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.heartbeats TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};

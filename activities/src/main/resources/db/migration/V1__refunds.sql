@@ -37,7 +37,7 @@ CREATE TABLE refund_jobs (
     -- The operator who requested the refund; null if its caller did.
     requested_by       VARCHAR(128) NULL,
     -- The request named its payment by the provider's id, so the refund must not move to another payment if that id is corrected.
-    by_providers_id    BOOLEAN      NOT NULL DEFAULT FALSE,
+    named_by_provider_payment_id BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The request was marked as one of many that can wait, so single refunds are sent first.
     bulk               BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The batch that the refund is a line of, and when that batch was uploaded; null for a single refund.
@@ -81,9 +81,9 @@ CREATE TABLE refund_jobs (
     first_sent_at      DATETIME(6)  NULL,
     sent_request       MEDIUMTEXT   NULL,
     -- The last attempt under an earlier provider key; 0 if the key was never replaced.
-    key_renewed_after  BIGINT       NOT NULL DEFAULT 0,
+    key_renewed_after_attempt BIGINT       NOT NULL DEFAULT 0,
     -- The newest failover (database_identity.epoch) that is known not to have lost a send of this refund.
-    cleared_epoch      BIGINT       NOT NULL DEFAULT 0,
+    doubt_cleared_epoch BIGINT       NOT NULL DEFAULT 0,
     -- A cancel came while a failover may have lost a send. The refund is not sent, and is closed once no send is found.
     cancel_requested   BOOLEAN      NOT NULL DEFAULT FALSE,
     provider_refund_id VARCHAR(255) NULL,
@@ -297,7 +297,7 @@ CREATE TABLE outflows (
     next_look_up_at     DATETIME(6)  NULL,
 
     -- The provider had made it by this time; null if unknown. For a late report this is earlier than counted_at.
-    made_by             DATETIME(6)  NULL,
+    created_no_later_than DATETIME(6)  NULL,
     counted_at          DATETIME(6)  NULL,
     confirmed_at        DATETIME(6)  NULL,
     -- When its refund succeeded under this id. At most one outflow of a refund has this time.
@@ -455,8 +455,8 @@ CREATE TABLE batch_lines (
     fingerprint   CHAR(32)     NOT NULL,
     -- Either what the line asks for, as JSON, or why it cannot be read.
     request       MEDIUMTEXT   NULL,
-    fault_code    VARCHAR(32)  NULL,
-    fault         VARCHAR(500) NULL,
+    error_code    VARCHAR(32)  NULL,
+    error_message VARCHAR(500) NULL,
     content_since DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_batch_lines PRIMARY KEY (batch_id, line)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -563,7 +563,7 @@ CREATE TABLE unread_evidence (
 
 -- A settlement file that passed the checks. Its lines count only once stored_at is set; compared_at is set when all
 -- evidence from it is stored. period_from and period_until are null for a file without dates.
--- overruled is the warning that the operator overrode with force. passed_over names the types of row that were not read.
+-- ignored_warning is the warning that the operator overrode with force. skipped_rows names the types of row that were not read.
 CREATE TABLE settlement_files (
     id               BIGINT       NOT NULL AUTO_INCREMENT,
     provider         VARCHAR(32)  NOT NULL,
@@ -574,8 +574,8 @@ CREATE TABLE settlement_files (
     refund_lines     BIGINT       NOT NULL,
     period_from      DATETIME(6)  NULL,
     period_until     DATETIME(6)  NULL,
-    overruled        VARCHAR(300) NULL,
-    passed_over      VARCHAR(300) NULL,
+    ignored_warning  VARCHAR(300) NULL,
+    skipped_rows     VARCHAR(300) NULL,
     brought_by       VARCHAR(128) NOT NULL,
     brought_at       DATETIME(6)  NOT NULL,
     lines_done       BIGINT       NOT NULL DEFAULT 0,
@@ -667,7 +667,7 @@ CREATE TABLE review_resolutions (
     approved_at        DATETIME(6)   NULL,
     applied_at         DATETIME(6)   NULL,
     -- For an approved 'send': the id of the payment's newest other refund that the approver was shown, or 0.
-    newest_shown       BIGINT        NULL,
+    newest_id_shown_to_approver BIGINT        NULL,
     content_since      DATETIME(6)   NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_review_resolutions PRIMARY KEY (id),
     CONSTRAINT ck_review_resolutions_subject CHECK ((provider IS NULL) = (scope IS NOT NULL AND payment_id IS NOT NULL)),
@@ -773,12 +773,12 @@ CREATE TABLE provider_controls (
     CONSTRAINT ck_provider_controls_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The rate limit that all instances share, as a token bucket. At 25 requests a second, each request moves paid_until on by
+-- The rate limit that all instances share, as a token bucket. At 25 requests a second, each request moves permits_used_until on by
 -- 40 ms, and no call is admitted while that time is in the future.
--- A second row, such as stripe/reads, limits the reads that callers wait for (ReadQuota).
+-- A second row, such as stripe/reads, limits the reads that callers wait for (PaymentReadQuota).
 CREATE TABLE provider_rate_limits (
     provider   VARCHAR(40) NOT NULL,
-    paid_until DATETIME(6) NOT NULL,
+    permits_used_until DATETIME(6) NOT NULL,
     CONSTRAINT pk_provider_rate_limits PRIMARY KEY (provider)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
@@ -869,9 +869,9 @@ CREATE TABLE database_identity (
     -- No lost send began before lost_from (null if no heartbeat has survived), or after lost_until.
     lost_from       DATETIME(6)  NULL,
     lost_until      DATETIME(6)  NULL,
-    -- A refund that was accepted before old_before may have lost a cancel or an operator's decision.
+    -- A refund that was accepted before cancels_lost_until may have lost a cancel or an operator's decision.
     -- A refund that was accepted before doubt_until may have been sent already, by a send whose record is lost.
-    old_before      DATETIME(6)  NULL,
+    cancels_lost_until DATETIME(6)  NULL,
     doubt_until     DATETIME(6)  NULL,
     -- The epoch in which lost_from was set. lost_from covers the losses of all later adoptions.
     epoch_before_loss BIGINT NOT NULL DEFAULT 0,
@@ -880,11 +880,11 @@ CREATE TABLE database_identity (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- Each adoption opens a gap in every provider's webhooks (WebhookGaps). A provider without a row has closed none.
-CREATE TABLE closed_gaps (
+CREATE TABLE closed_webhook_gaps (
     provider          VARCHAR(32) NOT NULL,
     -- The newest epoch of database_identity whose gap two operators have accepted.
     closed_epoch      BIGINT      NOT NULL DEFAULT 0,
-    CONSTRAINT pk_closed_gaps PRIMARY KEY (provider)
+    CONSTRAINT pk_closed_webhook_gaps PRIMARY KEY (provider)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- One row for each start of the application. Only that process raises its beat, so a lower one proves that commits were lost.

@@ -19,7 +19,7 @@ public class Application {
     public static void main(String[] args) {
         SpringApplication application = new SpringApplication(Application.class);
         application.addInitializers(context -> {
-            List<String> faults = SettingsCheck.faults(Binder.get(context.getEnvironment()));
+            List<String> faults = SettingsCheck.validate(Binder.get(context.getEnvironment()));
             if (!faults.isEmpty()) {
                 throw StartRefusedException.wrongConfiguration(faults);
             }

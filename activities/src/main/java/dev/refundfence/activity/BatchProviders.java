@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 public record BatchProviders(Registrations registrations, Providers providers, ProviderControls controls)
         implements ProviderAccess {
     @Override
-    public RegisterAnswer identify(PaymentRequest request, KnownPayments known) {
+    public RegisterAnswer previewRegistration(PaymentRequest request, KnownPayments known) {
         return registrations.preview(request, known);
     }
 
     @Override
-    public RegisterAnswer readBalance(Payment unregistered) {
+    public RegisterAnswer previewBalance(Payment unregistered) {
         return registrations.previewBalance(unregistered);
     }
 
@@ -36,7 +36,7 @@ public record BatchProviders(Registrations registrations, Providers providers, P
     @Override
     public double secondsPerRefund(String provider) {
         ProviderGateway gateway = providers.find(provider);
-        Double callsPerSecond = providers.callsPerSecond(controls.of(provider));
+        Double callsPerSecond = providers.callsPerSecond(controls.get(provider));
         return gateway == null || callsPerSecond == null || callsPerSecond == 0
                 ? 0
                 : SendRules.expectedRequests(gateway.contract(), false, Duration.ZERO) / callsPerSecond;

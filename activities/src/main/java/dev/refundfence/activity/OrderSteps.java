@@ -22,7 +22,7 @@ public record OrderSteps(OrderVerifier verifier, RefundRequests requests, Cancel
      * nothing, and any user of the Temporal namespace can read the result anyway.
      */
     AcceptAnswer accept(RefundOrder order) {
-        return accept(order, requests.inItsWorkflow(), requests.intake()::refuseUnlessStored);
+        return accept(order, requests.withoutWorkflowStart(), requests.intake()::refuseUnlessStored);
     }
 
     /**
@@ -41,7 +41,7 @@ public record OrderSteps(OrderVerifier verifier, RefundRequests requests, Cancel
         return switch (RefundOrders.parse(plain)) {
             case RefundOrders.Parsed(RefundRequest request) -> {
                 AcceptAnswer.Refused refusal =
-                        verifier.refusal(request.key().scope(), plain.signature(), signer -> signer.refund(plain));
+                        verifier.verify(request.key().scope(), plain.signature(), signer -> signer.signRefund(plain));
                 // With allow-unsigned-orders no signature is checked, and an unreadable reason would be dropped in silence.
                 if (refusal == null && plain.encryptedText() != null) {
                     refusal = new AcceptAnswer.Refused(
@@ -55,11 +55,11 @@ public record OrderSteps(OrderVerifier verifier, RefundRequests requests, Cancel
     }
 
     CancelAnswer cancel(RefundOrder stored) {
-        RefundKey key = RefundOrders.storedKey(stored);
+        RefundKey key = RefundOrders.keyIfKeyOnly(stored);
         if (key == null) {
             return new CancelAnswer.NotFound();
         }
-        AcceptAnswer.Refused refusal = verifier.refusal(key.scope(), stored.signature(), signer -> signer.cancel(key));
+        AcceptAnswer.Refused refusal = verifier.verify(key.scope(), stored.signature(), signer -> signer.signCancel(key));
         if (refusal == null) {
             return cancels.cancel(key);
         }

@@ -44,7 +44,7 @@ public final class OrderVerifier {
 
     /** Null if the signature is accepted; else the refusal. {@code expected} signs the request with one secret. */
     @Nullable
-    Refused refusal(Scope scope, @Nullable String signature, Function<OrderSigner, String> expected) {
+    Refused verify(Scope scope, @Nullable String signature, Function<OrderSigner, String> expected) {
         String fix = "; give RefundClient one of refunds.clients." + scope + ".secrets";
         if (signature == null) {
             return allowUnsigned ? null : new Refused(RefusalCode.SIGNATURE_MISSING, "signature: there is none" + fix);

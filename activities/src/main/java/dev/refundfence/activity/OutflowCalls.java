@@ -1,12 +1,12 @@
 package dev.refundfence.activity;
 
-import static dev.refundfence.provider.ProviderOutcome.Unknown.NO_WAY;
+import static dev.refundfence.provider.ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED;
 
 import dev.refundfence.provider.CallOrder;
-import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
@@ -34,7 +34,7 @@ import java.util.Optional;
 public final class OutflowCalls {
 
     /** How long a provider's look-ups pause after it has refused one, unless its Retry-After is longer. */
-    public static final Duration REST_AFTER_REFUSAL = Duration.ofSeconds(5);
+    public static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(5);
 
     private final OutflowLookUps lookUps;
     private final EvidenceInbox inbox;
@@ -51,13 +51,13 @@ public final class OutflowCalls {
     /** Reads the payment, unless that is no longer due. Returns and throws as {@link #lookUp(String, long)}. */
     public Duration readPayment(String provider, String scope, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
-        PaymentReads reads = lookUps.reads();
+        PaymentReads reads = lookUps.paymentReads();
         PaymentReads.Claim claim = reads.claim(scope, paymentId, contract).orElse(null);
         if (claim == null) {
             return Duration.ZERO;
         }
         PaymentRead read = read(claim.payment()).read();
-        reads.conclude(claim, read, contract);
+        reads.finish(claim, read, contract);
         return read instanceof PaymentRead.NoAnswer missing ? pauseAfter(missing.notSent()) : Duration.ZERO;
     }
 
@@ -76,13 +76,13 @@ public final class OutflowCalls {
         ProviderContract contract = gateway.contract();
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
-        if (outflow.kind() != Outflow.Kind.REFUND || (contract.goesByDifference() && payment != null)) {
-            return payment != null && showsOutflow(contract, outflow) ? read(claim, payment) : recordNotShown(claim, NO_WAY);
+        if (outflow.kind() != Outflow.Kind.REFUND || (contract.looksUpByDifference() && payment != null)) {
+            return payment != null && showsOutflow(contract, outflow) ? read(claim, payment) : recordNotShown(claim, LOOKUP_UNSUPPORTED);
         }
         ProviderResult result = findAtProvider(gateway, claim);
         if (payment != null) {
             inbox.storeListed(
-                    payment.at().provider(),
+                    payment.providerRef().provider(),
                     gateway.account(),
                     contract,
                     result.reports().stream()
@@ -97,14 +97,14 @@ public final class OutflowCalls {
                     .orElse(List.of());
             boolean isOfAnotherPayment = payment != null
                     && !namedPayments.isEmpty()
-                    && !namedPayments.contains(payment.at().providerPaymentId());
-            lookUps.writeNoRefund(claim, isOfAnotherPayment);
+                    && !namedPayments.contains(payment.providerRef().providerPaymentId());
+            lookUps.storeNotARefund(claim, isOfAnotherPayment);
             return Duration.ZERO;
         }
         if (shown.isEmpty()) {
             return recordNotShown(claim, result.outcome());
         }
-        lookUps.writeShown(claim, shown.get());
+        lookUps.storeFoundRefund(claim, shown.get());
         return Duration.ZERO;
     }
 
@@ -114,12 +114,12 @@ public final class OutflowCalls {
      */
     private static boolean showsOutflow(ProviderContract contract, Outflow outflow) {
         return switch (outflow.kind()) {
-            case REFUND -> contract.goesByDifference();
+            case REFUND -> contract.looksUpByDifference();
             case UNEXPLAINED ->
                 outflow.amount() != null
                         ? contract.showsOutflows()
-                        : contract.terms().readsPayment();
-            case DISPUTE, TRANSFER -> contract.terms().readsPayment();
+                        : contract.capabilities().readsPayment();
+            case DISPUTE, TRANSFER -> contract.capabilities().readsPayment();
         };
     }
 
@@ -128,7 +128,7 @@ public final class OutflowCalls {
         if (result.read() instanceof PaymentRead.NoAnswer missing) {
             return recordNotShown(claim, missing.notSent());
         }
-        lookUps.writeRead(claim, (PaymentRead.Shown) result.read(), result.refunds(), result.disputes());
+        lookUps.storePaymentRead(claim, (PaymentRead.Described) result.read(), result.refunds(), result.disputes());
         return Duration.ZERO;
     }
 
@@ -137,7 +137,7 @@ public final class OutflowCalls {
     }
 
     private Duration recordNotShown(Claim claim, ProviderOutcome outcome) {
-        lookUps.writeUnshown(claim, outcome);
+        lookUps.storeNotShown(claim, outcome);
         return pauseAfter(outcome);
     }
 
@@ -148,31 +148,31 @@ public final class OutflowCalls {
         }
         // If the provider has locked our account out, the dispatcher already waits for the stored end of that lock-out.
         boolean isLockedOut = notSent.reason() == StopReason.LOCKED_OUT || notSent.lockOut() != null;
-        return isLockedOut ? REST_AFTER_REFUSAL : Backoff.atLeastAsAsked(REST_AFTER_REFUSAL, notSent);
+        return isLockedOut ? PAUSE_AFTER_REFUSAL : Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);
     }
 
     private static ProviderResult findAtProvider(ProviderGateway gateway, Claim claim) {
-        List<Way> ways = gateway.contract().lookup().ways();
+        List<LookupWay> ways = gateway.contract().lookup().ways();
         String id = claim.outflow().reference();
         Payment payment = claim.payment();
         CallOrder order = claim.order();
-        if (ways.contains(Way.PROVIDER_ID)) {
+        if (ways.contains(LookupWay.PROVIDER_ID)) {
             return payment == null
                     ? gateway.find(id)
-                    : gateway.find(id, payment.at().providerPaymentId());
+                    : gateway.find(id, payment.providerRef().providerPaymentId());
         }
-        if (ways.contains(Way.LIST_BY_PAYMENT) && payment != null) {
-            return Listing.upTo(gateway, payment.query(0, null, null), id);
+        if (ways.contains(LookupWay.LIST_BY_PAYMENT) && payment != null) {
+            return RefundListSearch.listUntil(gateway, payment.query(0, null, null), id);
         }
-        if (!ways.contains(Way.MERCHANT_REFERENCE) || order == null) {
-            return new ProviderResult(NO_WAY, null);
+        if (!ways.contains(LookupWay.MERCHANT_REFERENCE) || order == null) {
+            return new ProviderResult(LOOKUP_UNSUPPORTED, null);
         }
-        ProviderResult ours = gateway.lookUp(order, Way.MERCHANT_REFERENCE);
+        ProviderResult ours = gateway.lookUp(order, LookupWay.MERCHANT_REFERENCE);
         ReportedRefund reported = ReportedRefund.of(ours.outcome(), order.amount());
         if (reported == null || ours.reply() == null) {
             return ours;
         }
-        var about = new ProviderEvent.About(order.providerKey().value(), reported.providerRefundId());
+        var about = new ProviderEvent.RefundRef(order.providerKey().value(), reported.providerRefundId());
         return new ProviderResult(
                 ours.outcome(),
                 ours.reply(),

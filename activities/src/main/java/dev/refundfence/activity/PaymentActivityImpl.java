@@ -18,7 +18,7 @@ public record PaymentActivityImpl(OrderVerifier verifier, Registrations registra
 
     @Override
     public RegisterResult register(PaymentOrder order) {
-        return Steps.run("register", () -> store(order));
+        return StepRunner.run("register", () -> store(order));
     }
 
     RegisterResult store(PaymentOrder order) {
@@ -30,7 +30,7 @@ public record PaymentActivityImpl(OrderVerifier verifier, Registrations registra
 
     private RegisterResult register(PaymentOrder order, PaymentRequest request) {
         AcceptAnswer.Refused refusal =
-                verifier.refusal(request.scope(), order.signature(), signer -> signer.payment(order));
+                verifier.verify(request.scope(), order.signature(), signer -> signer.signPayment(order));
         if (refusal == null) {
             return toResult(registrations.register(request));
         }
@@ -41,7 +41,7 @@ public record PaymentActivityImpl(OrderVerifier verifier, Registrations registra
     private static RegisterResult toResult(RegisterAnswer answer) {
         return switch (answer) {
             case RegisterAnswer.Registered r -> RegisterResult.of(RegisterResult.REGISTERED);
-            case RegisterAnswer.Same s -> RegisterResult.of(RegisterResult.SAME);
+            case RegisterAnswer.AlreadyRegistered s -> RegisterResult.of(RegisterResult.SAME);
             case RegisterAnswer.Refused r -> RegisterResult.refused(r.code(), r.message());
         };
     }

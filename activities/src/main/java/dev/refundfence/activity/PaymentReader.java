@@ -29,11 +29,11 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
      * refunds that the list lacks.
      */
     public PaymentRead readBeforePaying(PaymentQuery query) {
-        return storeAndFollowUp(ask(query, List.of()));
+        return storeAndFollowUp(fetch(query, List.of()));
     }
 
-    /** As {@link #readBeforePaying}, for an answer that {@link #ask} has already fetched. */
-    PaymentRead storeAndFollowUp(Asked asked) {
+    /** As {@link #readBeforePaying}, for an answer that {@link #fetch} has already fetched. */
+    PaymentRead storeAndFollowUp(Fetched asked) {
         PaymentQuery query = asked.query();
         PaymentResult result = store(asked);
         PaymentRead read = result.read();
@@ -43,10 +43,10 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
                 providers.get(query.provider()).contract());
         if (read instanceof PaymentRead.NoAnswer missing && missing.hint() != null) {
             inbox.store(origin, missing.hint());
-        } else if (read instanceof PaymentRead.Shown shown
-                && shown.refunds() == PaymentRead.Refunds.UNEXPLAINED
+        } else if (read instanceof PaymentRead.Described shown
+                && shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED
                 && shown.total() == null) {
-            inbox.followUp(origin, query, result.refunds(), shown.hint());
+            inbox.followUpIncompleteList(origin, query, result.refunds(), shown.hint());
         }
         return read;
     }
@@ -56,16 +56,16 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
      * it outside any transaction. Throws only if the database fails.
      */
     PaymentResult read(PaymentQuery query) {
-        return store(ask(query, List.of()));
+        return store(fetch(query, List.of()));
     }
 
     /** The provider's answer before it is stored. {@code beganNanos}: {@link System#nanoTime} when the read began. */
-    record Asked(PaymentQuery query, PaymentResult result, long beganNanos) {}
+    record Fetched(PaymentQuery query, PaymentResult result, long beganNanos) {}
 
     /** Fetches without storing. {@code furtherRefundIds}: provider ids of refunds that our records may lack. */
-    Asked ask(PaymentQuery query, List<String> furtherRefundIds) {
+    Fetched fetch(PaymentQuery query, List<String> furtherRefundIds) {
         long began = System.nanoTime();
-        return new Asked(query, call(query, furtherRefundIds), began);
+        return new Fetched(query, call(query, furtherRefundIds), began);
     }
 
     private PaymentResult call(PaymentQuery query, List<String> furtherRefundIds) {
@@ -73,7 +73,7 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
         if (!gateway.account().equals(query.account())) {
             return noAnswer(StopReason.WRONG_ACCOUNT);
         }
-        Duration left = gateway.contract().goesByDifference() ? controls.lockOutLeft(query.provider()) : Duration.ZERO;
+        Duration left = gateway.contract().looksUpByDifference() ? controls.lockOutLeft(query.provider()) : Duration.ZERO;
         if (left.isPositive()) {
             return new PaymentResult(
                     new PaymentRead.NoAnswer(new NotSent(StopReason.LOCKED_OUT, "the account is locked out", left)));
@@ -98,24 +98,24 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
     /**
      * Stores what the provider has shown. The result marks a refunded total as explained if our records now match it.
      */
-    PaymentResult store(Asked asked) {
+    PaymentResult store(Fetched asked) {
         PaymentQuery query = asked.query();
         PaymentResult result = asked.result();
         ProviderContract contract = providers.get(query.provider()).contract();
-        if (result.read() instanceof PaymentRead.Shown shown && contract.goesByDifference()) {
+        if (result.read() instanceof PaymentRead.Described shown && contract.looksUpByDifference()) {
             RefundedTotal total = Objects.requireNonNull(shown.total(), "the adapter must show the total");
-            return inbox.totals().count(query, shown.captured(), total)
-                    ? new PaymentResult(new PaymentRead.Shown(
-                            shown.captured(), shown.unsupported(), false, PaymentRead.Refunds.EXPLAINED, null, total, PaymentRead.Split.NONE))
+            return inbox.refundedTotals().recordOutsideRefunds(query, shown.captured(), total)
+                    ? new PaymentResult(new PaymentRead.Described(
+                            shown.captured(), shown.unsupportedReason(), false, PaymentRead.RefundCoverage.EXPLAINED, null, total, PaymentRead.Split.NONE))
                     : result;
         }
         // Only a complete read confirms its refunds. One that broke off may list an entry that is no refund.
-        if (result.read() instanceof PaymentRead.Shown) {
+        if (result.read() instanceof PaymentRead.Described) {
             inbox.confirmListed(query, contract, result.refunds());
         }
         inbox.storeListed(query.provider(), query.account(), contract, result.refunds());
         result.disputes()
-                .forEach(dispute -> inbox.storeShown(
+                .forEach(dispute -> inbox.storeDisputeFromPaymentRead(
                         query.provider(),
                         query.account(),
                         dispute,

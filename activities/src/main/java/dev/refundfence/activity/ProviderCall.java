@@ -10,7 +10,7 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
@@ -69,7 +69,7 @@ public final class ProviderCall {
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
-        BeginAnswer answer = calls.begin(fence, kind, PaymentRead.NONE, 0, order -> requestBody(order, PaymentRead.NONE));
+        BeginAnswer answer = calls.begin(fence, kind, PaymentRead.NOT_READ, 0, order -> requestBody(order, PaymentRead.NOT_READ));
         if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
             PaymentRead read = readPayment(query);
             started = nanoClock.getAsLong();
@@ -81,7 +81,7 @@ public final class ProviderCall {
             case BeginAnswer.ReadFirst again ->
                 throw new IllegalStateException("begin-call was given the read that it asks for");
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
-            case Begun(CallOrder order, Sending sending) -> {
+            case Begun(CallOrder order, SendContext sending) -> {
                 ProviderResult result = callProvider(fence, order, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
                 unstored.put(fence, () -> store(order, fence, kind, result));
@@ -129,18 +129,18 @@ public final class ProviderCall {
     }
 
     /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: the clock before begin-call. */
-    private ProviderResult callProvider(Fence fence, CallOrder order, @Nullable Sending sending, long started) {
+    private ProviderResult callProvider(Fence fence, CallOrder order, @Nullable SendContext sending, long started) {
         ProviderGateway gateway = providers.get(order.provider());
         PausePoint.CALL_BEGUN.reach();
         // If this worker has stalled since begin-call, another may have taken the refund over, so do not call. A stall
         // just after this check cannot be detected.
-        if (nanoClock.getAsLong() - started > ProviderContract.SLACK.toNanos()) {
+        if (nanoClock.getAsLong() - started > ProviderContract.MAX_START_DELAY.toNanos()) {
             return new ProviderResult(
                     new NotSent(StopReason.STALLED, "the worker stalled after begin-call", null), null);
         }
-        PausePoint.CALL_LEAVING.reach();
+        PausePoint.BEFORE_REQUEST.reach();
         ProviderResult result = sending == null ? lookUp(gateway, fence, order) : gateway.send(order, sending);
-        PausePoint.REPLY_HEARD.reach();
+        PausePoint.REPLY_RECEIVED.reach();
         return result;
     }
 
@@ -148,10 +148,10 @@ public final class ProviderCall {
     private ProviderResult lookUp(ProviderGateway gateway, Fence fence, CallOrder order) {
         return gateway.contract()
                 .lookup()
-                .way(order.providerRefundId() != null)
+                .bestWay(order.providerRefundId() != null)
                 .map(way ->
-                        way == ProviderContract.Way.DIFFERENCE ? lookUpByDifference(fence) : gateway.lookUp(order, way))
-                .orElseGet(() -> new ProviderResult(Unknown.NO_WAY, null));
+                        way == ProviderContract.LookupWay.DIFFERENCE ? lookUpByDifference(fence) : gateway.lookUp(order, way))
+                .orElseGet(() -> new ProviderResult(Unknown.LOOKUP_UNSUPPORTED, null));
     }
 
     private ProviderResult lookUpByDifference(Fence fence) {
@@ -161,8 +161,8 @@ public final class ProviderCall {
             return superseded;
         }
         return switch (readPayment(query)) {
-            case PaymentRead.Shown shown ->
-                calls.judge(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
+            case PaymentRead.Described shown ->
+                calls.evaluateRefundedTotal(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
                         .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
                         .orElse(superseded);
             // The read got no answer. A reason that would put a send into review only makes a look-up's outcome
@@ -187,7 +187,7 @@ public final class ProviderCall {
                 providers.get(provider).account(),
                 providers.get(provider).contract(),
                 received.reports());
-        if (calls.store(result) == FencedCalls.Stored.NO_REFUND) {
+        if (calls.store(result) == FencedCalls.StoreOutcome.REFUND_LOST) {
             calls.storeOrphan(order, result);
         }
         pauseIfRefused(provider, result.outcome());
@@ -202,7 +202,7 @@ public final class ProviderCall {
     private void pauseIfRefused(String provider, ProviderOutcome outcome) {
         if (outcome instanceof NotSent notSent
                 && notSent.reason() == StopReason.CREDENTIALS_REFUSED
-                && controls.pauseBecause(notSent.why(), provider)) {
+                && controls.pauseAutomatically(notSent.why(), provider)) {
             LOG.error(
                     "credentials_refused: {} refuses our credentials ({}), so sends to it are paused; fix them, then"
                             + " ./refunds resume {}",

@@ -35,7 +35,7 @@ public final class Providers {
         if (control.callsPerSecond() != null || gateway == null) {
             return control.callsPerSecond();
         }
-        return gateway.contract().wire().callsPerSecond();
+        return gateway.contract().httpLimits().callsPerSecond();
     }
 
     /** How long a claim at that provider keeps other workers away: its longest call, and at least {@code shortest}. */

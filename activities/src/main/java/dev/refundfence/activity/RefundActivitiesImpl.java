@@ -36,12 +36,12 @@ public record RefundActivitiesImpl(
 
     @Override
     public AcceptAnswer accept(RefundOrder order) {
-        return Steps.run("accept", () -> orders.accept(order));
+        return StepRunner.run("accept", () -> orders.accept(order));
     }
 
     @Override
     public CancelAnswer cancel(RefundOrder stored) {
-        return Steps.run("cancel", () -> orders.cancel(stored));
+        return StepRunner.run("cancel", () -> orders.cancel(stored));
     }
 
     @Override
@@ -55,37 +55,37 @@ public record RefundActivitiesImpl(
 
     @Override
     public ClaimAnswer claim(RefundKey key, UUID claimId) {
-        return Steps.run("claim", () -> claims.claim(key, claimId, admissions));
+        return StepRunner.run("claim", () -> claims.claim(key, claimId, admissions));
     }
 
     @Override
     public CallReport send(Fence fence, Permits permits) {
-        return Steps.run("send", () -> balances.spend(permits, () -> call(fence, NextAction.SEND)));
+        return StepRunner.run("send", () -> balances.spend(permits, () -> call(fence, NextAction.SEND)));
     }
 
     @Override
     public CallReport reconcile(Fence fence, Permits permits) {
-        return Steps.run("reconcile", () -> balances.spend(permits, () -> call(fence, NextAction.RECONCILE)));
+        return StepRunner.run("reconcile", () -> balances.spend(permits, () -> call(fence, NextAction.RECONCILE)));
     }
 
     @Override
     public WriteAnswer complete(Fence fence) {
-        return Steps.run("complete", () -> write(fence));
+        return StepRunner.run("complete", () -> write(fence));
     }
 
     @Override
     public WriteAnswer reschedule(Fence fence) {
-        return Steps.run("reschedule", () -> write(fence));
+        return StepRunner.run("reschedule", () -> write(fence));
     }
 
     @Override
     public WriteAnswer fail(Fence fence) {
-        return Steps.run("fail", () -> write(fence));
+        return StepRunner.run("fail", () -> write(fence));
     }
 
     @Override
     public WriteAnswer manualReview(Fence fence) {
-        return Steps.run("manualReview", () -> write(fence));
+        return StepRunner.run("manualReview", () -> write(fence));
     }
 
     @SuppressWarnings("try") // The resource only restores the log's context.
@@ -98,7 +98,7 @@ public record RefundActivitiesImpl(
             }
             // A successful send, the common case, always leads to "complete", so the database need not be asked.
             boolean paid = kind == NextAction.SEND && outcome instanceof ProviderOutcome.Succeeded;
-            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.line(outcome.text()));
+            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.oneLine(outcome.text()));
         }
     }
 

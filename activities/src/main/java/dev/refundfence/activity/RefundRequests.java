@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record RefundRequests(RefundIntake intake, Payments payments, Registrations registrations) {
 
     /** A copy that starts no workflow for an accepted refund, for use inside the refund's own workflow. */
-    RefundRequests inItsWorkflow() {
-        return new RefundRequests(intake.inItsWorkflow(), payments, registrations);
+    RefundRequests withoutWorkflowStart() {
+        return new RefundRequests(intake.withoutWorkflowStart(), payments, registrations);
     }
 
     /**
@@ -31,7 +31,7 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         }
         return switch (registrations.findOrRegister(request.payment())) {
             case RegisterAnswer.Registered(StoredPayment stored) -> acceptRegistered(withStoredPaymentId(stored, request), operator);
-            case RegisterAnswer.Same(StoredPayment stored) -> acceptRegistered(withStoredPaymentId(stored, request), operator);
+            case RegisterAnswer.AlreadyRegistered(StoredPayment stored) -> acceptRegistered(withStoredPaymentId(stored, request), operator);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
                 intake.refuse(request, operator, new AcceptAnswer.Refused(code, "payment: " + message));
         };
@@ -53,8 +53,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
                 payments.find(request.key().scope(), request.paymentId()).orElse(null);
         if (stored != null
                 && request.amount().minor() > stored.refundableMinor()
-                && registrations.mayHaveGrown(stored.payment())
-                && !intake.has(request.key())
+                && registrations.mayHaveFurtherCapture(stored.payment())
+                && !intake.exists(request.key())
                 && registrations.refreshCapture(stored.payment()) instanceof RegisterAnswer.Refused refused
                 && refused.code() == RefusalCode.PROVIDER_UNAVAILABLE) {
             return intake.refuse(request, operator, new AcceptAnswer.Refused(refused.code(), refused.message()));

@@ -8,7 +8,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.SendRules;
@@ -17,11 +17,11 @@ import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.intake.History;
+import dev.refundfence.store.intake.DeclaredHistory;
 import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.intake.RegisterAnswer.RefusedException;
-import dev.refundfence.store.job.ReadQuota;
+import dev.refundfence.store.job.PaymentReadQuota;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.Payment;
@@ -59,7 +59,7 @@ public final class Registrations {
     private final Providers providers;
     private final ProviderControls controls;
     private final PaymentReader reader;
-    private final ReadQuota quota;
+    private final PaymentReadQuota quota;
     private final OperatorActions actions;
     private final Map<String, Semaphore> calls = new ConcurrentHashMap<>();
 
@@ -69,13 +69,13 @@ public final class Registrations {
         this.providers = providers;
         this.controls = new ProviderControls(transactions);
         this.reader = new PaymentReader(providers, controls, new EvidenceInbox(transactions));
-        this.quota = new ReadQuota(transactions);
+        this.quota = new PaymentReadQuota(transactions);
         this.actions = new OperatorActions(transactions);
     }
 
     /** Registers the payment under the request's id, or brings the stored one up to date. */
     public RegisterAnswer register(PaymentRequest request) {
-        return RegisterAnswer.of(() -> register(request, false));
+        return RegisterAnswer.catchingRefusal(() -> register(request, false));
     }
 
     /**
@@ -85,14 +85,14 @@ public final class Registrations {
      * that the caller has chosen itself are a conflict.
      */
     public RegisterAnswer findOrRegister(PaymentRequest request) {
-        return RegisterAnswer.of(() -> register(request, true));
+        return RegisterAnswer.catchingRefusal(() -> register(request, true));
     }
 
     private RegisterAnswer register(PaymentRequest request, boolean underAnyId) {
-        StoredPayment stored = findStored(payments, request, request.at().providerPaymentId(), underAnyId);
+        StoredPayment stored = findStored(payments, request, request.providerRef().providerPaymentId(), underAnyId);
         // A registration without an amount is never a mere repeat: it asks what the provider has captured by now.
         if (stored != null && (underAnyId || request.captured() != null) && addsNothing(request, stored.payment())) {
-            return new RegisterAnswer.Same(stored);
+            return new RegisterAnswer.AlreadyRegistered(stored);
         }
         Payment payment = resolveIds(payments, request, stored, underAnyId);
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
@@ -110,21 +110,21 @@ public final class Registrations {
     private Payment resolveIds(
             KnownPayments known, PaymentRequest request, @Nullable StoredPayment stored, boolean underAnyId) {
         Payment named = identify(request);
-        String providersId = named.at().providerPaymentId();
-        if (stored == null && !providersId.equals(request.at().providerPaymentId())) {
+        String providersId = named.providerRef().providerPaymentId();
+        if (stored == null && !providersId.equals(request.providerRef().providerPaymentId())) {
             stored = findStored(known, request, providersId, underAnyId);
         }
         String newId = underAnyId && !hasOwnId(request) ? providersId : request.paymentId();
         return new Payment(
-                request.scope(), stored == null ? newId : stored.payment().paymentId(), named.at(), named.captured());
+                request.scope(), stored == null ? newId : stored.payment().paymentId(), named.providerRef(), named.captured());
     }
 
     /** A dry run of {@link #findOrRegister} against the {@code known} payments. Earlier refunds are not supported. */
     RegisterAnswer preview(PaymentRequest request, KnownPayments known) {
-        return RegisterAnswer.of(() -> {
-            StoredPayment stored = findStored(known, request, request.at().providerPaymentId(), true);
+        return RegisterAnswer.catchingRefusal(() -> {
+            StoredPayment stored = findStored(known, request, request.providerRef().providerPaymentId(), true);
             if (stored != null && addsNothing(request, stored.payment())) {
-                return new RegisterAnswer.Same(stored);
+                return new RegisterAnswer.AlreadyRegistered(stored);
             }
             Payment payment = resolveIds(known, request, stored, true);
             PaymentIntake.requireNoConflict(known, payment);
@@ -137,9 +137,9 @@ public final class Registrations {
      * The balance that an unregistered payment would have, given what its provider shows as refunded. Stores nothing.
      */
     RegisterAnswer previewBalance(Payment payment) {
-        return RegisterAnswer.of(() -> {
+        return RegisterAnswer.catchingRefusal(() -> {
             boolean canBeRead =
-                    providers.get(payment.at().provider()).contract().showsOutflows();
+                    providers.get(payment.providerRef().provider()).contract().showsOutflows();
             long captured = payment.captured().minor();
             long left = canBeRead ? Math.clamp(refundableAtProvider(payment), 0, captured) : captured;
             return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, captured - left, 0, false));
@@ -147,12 +147,12 @@ public final class Registrations {
     }
 
     private long refundableAtProvider(Payment payment) {
-        String name = payment.at().provider();
-        ProviderGateway.PaymentResult result = withinReadQuota(name, 1, () -> reader.ask(payment.query(0, null, 0L), List.of()))
+        String name = payment.providerRef().provider();
+        ProviderGateway.PaymentResult result = withinReadQuota(name, 1, () -> reader.fetch(payment.query(0, null, 0L), List.of()))
                 .result();
-        PaymentRead.Shown shown = switch (result.read()) {
+        PaymentRead.Described shown = switch (result.read()) {
             case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(name, missing.notSent());
-            case PaymentRead.Shown answer -> answer;
+            case PaymentRead.Described answer -> answer;
         };
         long captured = Math.min(shown.captured().minor(), payment.captured().minor());
         if (!shown.captured().currency().equals(payment.captured().currency())) {
@@ -162,7 +162,7 @@ public final class Registrations {
         if (shown.total() != null) {
             return captured - shown.total().minor();
         }
-        if (shown.refunds() != PaymentRead.Refunds.EXPLAINED) {
+        if (shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
             throw new RefusedException(
                     RefusalCode.AMOUNT_INVALID, "amount: " + name + " does not show how much is left; give the amount");
         }
@@ -180,11 +180,11 @@ public final class Registrations {
     private @Nullable StoredPayment findStored(
             KnownPayments known, PaymentRequest request, String providersId, boolean underAnyId) {
         StoredPayment stored = known.find(request.scope(), request.paymentId()).orElse(null);
-        ProviderGateway gateway = providers.find(request.at().provider());
+        ProviderGateway gateway = providers.find(request.providerRef().provider());
         if (stored != null || !underAnyId || gateway == null) {
             return stored;
         }
-        return known.find(new Payment.At(request.at().provider(), gateway.account(), providersId))
+        return known.find(new Payment.ProviderRef(request.providerRef().provider(), gateway.account(), providersId))
                 .filter(owner -> owner.payment().scope().equals(request.scope()))
                 .filter(owner ->
                         !hasOwnId(request) || owner.payment().paymentId().equals(providersId))
@@ -192,16 +192,16 @@ public final class Registrations {
     }
 
     private static boolean hasOwnId(PaymentRequest request) {
-        return !request.paymentId().equals(request.at().providerPaymentId());
+        return !request.paymentId().equals(request.providerRef().providerPaymentId());
     }
 
     // A request without an account matches the stored account, whatever is configured now.
     private boolean addsNothing(PaymentRequest request, Payment stored) {
-        PaymentRequest.At at = request.at();
-        String account = Objects.requireNonNullElse(at.account(), stored.at().account());
-        return new Payment.At(at.provider(), account, at.providerPaymentId()).equals(stored.at())
+        PaymentRequest.ProviderRef at = request.providerRef();
+        String account = Objects.requireNonNullElse(at.account(), stored.providerRef().account());
+        return new Payment.ProviderRef(at.provider(), account, at.providerPaymentId()).equals(stored.providerRef())
                 && (request.captured() == null || covers(stored.captured(), request.captured()))
-                && intake.knows(stored, request.earlierRefunds());
+                && intake.hasEarlierRefunds(stored, request.earlierRefunds());
     }
 
     private static boolean covers(Money captured, Money part) {
@@ -220,17 +220,17 @@ public final class Registrations {
     }
 
     private RegisterAnswer registerWithHistory(Payment payment, List<EarlierRefund> refunds) {
-        ProviderContract contract = providers.get(payment.at().provider()).contract();
+        ProviderContract contract = providers.get(payment.providerRef().provider()).contract();
         if (!contract.showsOutflows()) {
-            return intake.register(payment, new History(refunds, contract));
+            return intake.register(payment, new DeclaredHistory(refunds, contract));
         }
         List<String> ids = refunds.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.providerRefundId()))
                 .toList();
-        PaymentReader.Asked asked = read(payment, ids);
-        var shown = (PaymentRead.Shown) asked.result().read();
+        PaymentReader.Fetched asked = read(payment, ids);
+        var shown = (PaymentRead.Described) asked.result().read();
         RegisterAnswer answer = intake.register(
-                payment, new History(refunds, contract, shown, asked.result().refunds()));
+                payment, new DeclaredHistory(refunds, contract, shown, asked.result().refunds()));
         if (answer instanceof RegisterAnswer.Refused) {
             return answer;
         }
@@ -242,7 +242,7 @@ public final class Registrations {
     /** Whether {@link #lookUp} can ask this provider. Adyen, for example, has no request that shows a payment. */
     public boolean canLookUp(String provider) {
         ProviderGateway gateway = providers.find(provider);
-        return gateway != null && gateway.contract().terms().readsPayment();
+        return gateway != null && gateway.contract().capabilities().readsPayment();
     }
 
     /**
@@ -256,25 +256,25 @@ public final class Registrations {
      * @param request without an amount or earlier refunds
      */
     public RegisterAnswer lookUp(PaymentRequest request, String operator) {
-        return RegisterAnswer.of(() -> {
-            PaymentRequest.At at = request.at();
+        return RegisterAnswer.catchingRefusal(() -> {
+            PaymentRequest.ProviderRef at = request.providerRef();
             // Keep the registered amount where a payment cannot be captured further. A higher amount at the provider is
             // then the caller's mistake, such as dollars for cents, and must go on stopping refunds.
             Payment shown = registeredAt(
-                            new Payment.At(at.provider(), gateway(at).account(), at.providerPaymentId()))
-                    .filter(registered -> !mayHaveGrown(registered))
+                            new Payment.ProviderRef(at.provider(), gateway(at).account(), at.providerPaymentId()))
+                    .filter(registered -> !mayHaveFurtherCapture(registered))
                     .orElseGet(() -> identify(request));
-            Payment known = registeredAt(shown.at()).orElse(null);
-            String newId = hasOwnId(request) ? request.paymentId() : shown.at().providerPaymentId();
+            Payment known = registeredAt(shown.providerRef()).orElse(null);
+            String newId = hasOwnId(request) ? request.paymentId() : shown.providerRef().providerPaymentId();
             Payment payment = known == null
-                    ? new Payment(request.scope(), newId, shown.at(), shown.captured())
+                    ? new Payment(request.scope(), newId, shown.providerRef(), shown.captured())
                     : withHigherCapture(known, shown.captured());
             PaymentIntake.requireNoConflict(payments, payment);
-            PaymentReader.Asked asked = read(payment, List.of());
+            PaymentReader.Fetched asked = read(payment, List.of());
             actions.record(new OperatorActions.Action(
                     operator,
                     known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,
-                    new OperatorActions.About(payment.scope().value(), null, payment.paymentId(), payment.captured()),
+                    new OperatorActions.ActionTarget(payment.scope().value(), null, payment.paymentId(), payment.captured()),
                     payment.scope() + ", " + at.provider() + " " + at.providerPaymentId(),
                     null));
             RegisterAnswer answer = intake.register(payment);
@@ -286,10 +286,10 @@ public final class Registrations {
         });
     }
 
-    private Optional<Payment> registeredAt(Payment.At at) {
+    private Optional<Payment> registeredAt(Payment.ProviderRef at) {
         return payments.find(at)
                 .map(StoredPayment::payment)
-                .filter(payment -> VisibleCallers.include(payment.scope().value()));
+                .filter(payment -> VisibleCallers.isVisible(payment.scope().value()));
     }
 
     /**
@@ -297,18 +297,18 @@ public final class Registrations {
      */
     private static Payment withHigherCapture(Payment known, Money captured) {
         return covers(captured, known.captured())
-                ? new Payment(known.scope(), known.paymentId(), known.at(), captured)
+                ? new Payment(known.scope(), known.paymentId(), known.providerRef(), captured)
                 : known;
     }
 
     /** The provider's answer, which is not stored yet. Throws a {@link RefusedException} if it does not show the payment. */
-    private PaymentReader.Asked read(Payment payment, List<String> furtherRefundIds) {
-        String name = payment.at().provider();
+    private PaymentReader.Fetched read(Payment payment, List<String> furtherRefundIds) {
+        String name = payment.providerRef().provider();
         ProviderContract contract = providers.get(name).contract();
-        PaymentReader.Asked asked = withinReadQuota(
+        PaymentReader.Fetched asked = withinReadQuota(
                 name,
-                contract.goesByDifference() ? contract.requestsPerSend() : REQUESTS_FOR_A_READ,
-                () -> reader.ask(payment.query(0, null, null), furtherRefundIds));
+                contract.looksUpByDifference() ? contract.requestsPerSend() : REQUESTS_FOR_A_READ,
+                () -> reader.fetch(payment.query(0, null, null), furtherRefundIds));
         if (asked.result().read() instanceof PaymentRead.NoAnswer missing) {
             throw refusalForFailedRead(name, missing.notSent());
         }
@@ -318,14 +318,14 @@ public final class Registrations {
     private RegisterAnswer withCurrentBalance(RegisterAnswer answer, Payment payment) {
         StoredPayment stored =
                 payments.find(payment.scope(), payment.paymentId()).orElseThrow();
-        return answer instanceof RegisterAnswer.Same
-                ? new RegisterAnswer.Same(stored)
+        return answer instanceof RegisterAnswer.AlreadyRegistered
+                ? new RegisterAnswer.AlreadyRegistered(stored)
                 : new RegisterAnswer.Registered(stored);
     }
 
     /** Replaces a registration that was wrong. See {@link PaymentIntake#correct}. The request's earlier refunds are not read. */
     public RegisterAnswer correct(PaymentRequest request) {
-        return RegisterAnswer.of(() -> {
+        return RegisterAnswer.catchingRefusal(() -> {
             Payment corrected = identify(request);
             PaymentIntake.requireOwner(payments, corrected);
             requireCovered(request, corrected);
@@ -334,29 +334,29 @@ public final class Registrations {
     }
 
     /** Whether {@link #refreshCapture} can find a further capture of this payment. A provider without keys captures once. */
-    boolean mayHaveGrown(Payment stored) {
-        ProviderGateway gateway = providers.find(stored.at().provider());
+    boolean mayHaveFurtherCapture(Payment stored) {
+        ProviderGateway gateway = providers.find(stored.providerRef().provider());
         return gateway != null
-                && gateway.account().equals(stored.at().account())
-                && gateway.contract().terms().readsPayment()
-                && !gateway.contract().goesByDifference();
+                && gateway.account().equals(stored.providerRef().account())
+                && gateway.contract().capabilities().readsPayment()
+                && !gateway.contract().looksUpByDifference();
     }
 
     /** Raises the payment's amount to what its provider has captured by now. */
     RegisterAnswer refreshCapture(Payment stored) {
-        Payment.At at = stored.at();
+        Payment.ProviderRef at = stored.providerRef();
         return register(new PaymentRequest(
                 stored.scope(),
                 stored.paymentId(),
-                new PaymentRequest.At(at.provider(), at.account(), at.providerPaymentId()),
+                new PaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId()),
                 null));
     }
 
     /** The payment as it would be stored. Where its provider has been asked, its id and amount are the provider's. */
     private Payment identify(PaymentRequest request) {
-        String name = request.at().provider();
-        ProviderGateway gateway = gateway(request.at());
-        String id = request.at().providerPaymentId();
+        String name = request.providerRef().provider();
+        ProviderGateway gateway = gateway(request.providerRef());
+        String id = request.providerRef().providerPaymentId();
         Money captured = request.captured();
         try {
             if (captured == null || gateway.isOtherFormOfId(id)) {
@@ -369,10 +369,10 @@ public final class Registrations {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         }
         requireRefundable(name, gateway, captured);
-        return new Payment(request.scope(), request.paymentId(), new Payment.At(name, gateway.account(), id), captured);
+        return new Payment(request.scope(), request.paymentId(), new Payment.ProviderRef(name, gateway.account(), id), captured);
     }
 
-    private ProviderGateway gateway(PaymentRequest.At at) {
+    private ProviderGateway gateway(PaymentRequest.ProviderRef at) {
         ProviderGateway gateway = providers.find(at.provider());
         if (gateway == null) {
             throw new RefusedException(
@@ -395,19 +395,19 @@ public final class Registrations {
                     RefusalCode.CURRENCY_INVALID,
                     "currency must be one that is in use today, such as EUR; " + currency + " is not");
         }
-        if (!gateway.takes(currency)) {
+        if (!gateway.supportsCurrency(currency)) {
             throw new RefusedException(
                     RefusalCode.BODY_INVALID,
                     "currency: " + name + " is not supported in " + currency + "; see its page in docs/providers");
         }
-        String amountError = gateway.contract().terms().fault(captured);
+        String amountError = gateway.contract().capabilities().amountError(captured);
         if (amountError != null) {
             throw new RefusedException(RefusalCode.BODY_INVALID, "captured_minor: " + amountError);
         }
     }
 
     private FoundPayment findCaptured(String name, ProviderGateway gateway, String id) {
-        FoundPayment found = gateway.contract().terms().readsPayment()
+        FoundPayment found = gateway.contract().capabilities().readsPayment()
                 ? withinReadQuota(name, 1, () -> Optional.ofNullable(findAtProvider(name, gateway, id)))
                         .orElse(null)
                 : null;
@@ -427,7 +427,7 @@ public final class Registrations {
     private @Nullable FoundPayment findAtProvider(String name, ProviderGateway gateway, String id) {
         try {
             return gateway.findPayment(id);
-        } catch (UnreadPaymentException missing) {
+        } catch (PaymentReadException missing) {
             if (missing.notSent().lockOut() != null) {
                 controls.lockOut(name, missing.notSent().lockOut());
             }
@@ -438,7 +438,7 @@ public final class Registrations {
     /** Calls the provider within the share of its rate limit that such reads have, waiting a few seconds at most. */
     private <T> T withinReadQuota(String name, int requests, Supplier<T> call) {
         Semaphore slots = calls.computeIfAbsent(name, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
-        double callsPerSecond = Objects.requireNonNull(providers.callsPerSecond(controls.of(name)));
+        double callsPerSecond = Objects.requireNonNull(providers.callsPerSecond(controls.get(name)));
         try {
             if (controls.lockOutLeft(name).isPositive()
                     || !slots.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -462,7 +462,7 @@ public final class Registrations {
     }
 
     private static RefusedException refusalForFailedRead(String name, NotSent why) {
-        return SendRules.consequence(why.reason()).effect().passes()
+        return SendRules.consequence(why.reason()).effect().isTemporary()
                 ? new RefusedException(
                         RefusalCode.PROVIDER_UNAVAILABLE,
                         name + " must be asked about the payment, and has not answered (" + why.why()

@@ -11,14 +11,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a caller that asks through Temporal where its refund stands. Thread-safe. */
-public record StatusActivityImpl(OrderVerifier verifier, Documents documents) implements StatusActivity {
+public record StatusActivityImpl(OrderVerifier verifier, RefundRenderer documents) implements StatusActivity {
 
     /** Renders refunds as JSON. */
-    public interface Documents {
+    public interface RefundRenderer {
         /**
          * The refund as the HTTP API shows it, or "" if there is none. {@code withText} includes reason and metadata.
          */
-        String of(RefundKey key, boolean withText);
+        String toJson(RefundKey key, boolean withText);
     }
 
     private record VerifiedRequest(RefundKey key, OrderSigner signer) {}
@@ -28,15 +28,15 @@ public record StatusActivityImpl(OrderVerifier verifier, Documents documents) im
         VerifiedRequest verified = verify(order);
         return verified == null
                 ? null
-                : Steps.run(
+                : StepRunner.run(
                         "status",
                         () -> verified.signer()
-                                .encrypt(documents.of(verified.key(), true), String.valueOf(order.signature())));
+                                .encrypt(documents.toJson(verified.key(), true), String.valueOf(order.signature())));
     }
 
     @Override
     public @Nullable String summary(StatusOrder order) {
-        return Steps.run("summary", () -> Optional.ofNullable(readSummary(order)))
+        return StepRunner.run("summary", () -> Optional.ofNullable(readSummary(order)))
                 .orElse(null);
     }
 
@@ -45,7 +45,7 @@ public record StatusActivityImpl(OrderVerifier verifier, Documents documents) im
         VerifiedRequest verified = verify(order);
         return verified == null
                 ? null
-                : verified.signer().summary(documents.of(verified.key(), false), String.valueOf(order.signature()));
+                : verified.signer().signAnswer(documents.toJson(verified.key(), false), String.valueOf(order.signature()));
     }
 
     boolean isSigned(StatusOrder order) {
@@ -61,7 +61,7 @@ public record StatusActivityImpl(OrderVerifier verifier, Documents documents) im
         }
         RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
         OrderSigner signer =
-                verifier.signerOf(key.scope(), String.valueOf(order.signature()), any -> any.status(order));
+                verifier.signerOf(key.scope(), String.valueOf(order.signature()), any -> any.signStatus(order));
         return signer == null ? null : new VerifiedRequest(key, signer);
     }
 }

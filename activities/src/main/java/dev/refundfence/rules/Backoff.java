@@ -22,13 +22,13 @@ public final class Backoff {
     private Backoff() {}
 
     /** The wait after {@code tries} failed tries, counted from 1. */
-    static Duration after(int tries) {
+    static Duration afterTries(int tries) {
         int doublings = Math.clamp(tries - 1L, 0, MOST_DOUBLINGS);
         return shorter(FIRST.multipliedBy(1L << doublings), LONGEST);
     }
 
     /** A wait equal to the elapsed time, from a second to an hour: for retries that become ever less likely to help. */
-    static Duration asLongAgain(Duration passed) {
+    static Duration equalToElapsed(Duration passed) {
         return longer(FIRST, shorter(passed, LONGEST_RETRY_AFTER));
     }
 
@@ -41,12 +41,12 @@ public final class Backoff {
     }
 
     /** The longer of {@code wait} and the provider's Retry-After in {@code outcome}, which may be null. */
-    public static Duration atLeastAsAsked(Duration wait, @Nullable ProviderOutcome outcome) {
-        return longer(wait, askedFor(outcome));
+    public static Duration atLeastRetryAfter(Duration wait, @Nullable ProviderOutcome outcome) {
+        return longer(wait, retryAfter(outcome));
     }
 
     /** The provider's Retry-After, capped at one hour; zero if the outcome has none. */
-    public static Duration askedFor(@Nullable ProviderOutcome outcome) {
+    public static Duration retryAfter(@Nullable ProviderOutcome outcome) {
         return outcome instanceof ProviderOutcome.NotSent notSent && notSent.retryAfter() != null
                 ? shorter(notSent.retryAfter(), LONGEST_RETRY_AFTER)
                 : Duration.ZERO;

@@ -31,7 +31,7 @@ public enum CaseReason implements Worded {
      * Whether two operators can close the case by {@code accept_difference}. The other cases end only when their
      * outflow is confirmed or dismissed.
      */
-    public boolean isDifference() {
+    public boolean canBeAccepted() {
         return this != HINT_UNPROVEN && this != TRANSFER_UNAPPROVED;
     }
 }

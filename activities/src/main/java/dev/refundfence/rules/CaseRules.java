@@ -21,7 +21,7 @@ record CaseRules(PaymentBooks books) {
     List<Case> cases() {
         List<Case> cases = new ArrayList<>();
         for (Refund refund : books.refunds()) {
-            CaseReason reason = difference(refund);
+            CaseReason reason = closedRefundMismatch(refund);
             if (reason != null) {
                 String fingerprint = refund.state() + " " + refund.booking() + " " + payoutsFingerprint(refund) + reversalsFingerprint();
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), fingerprint));
@@ -31,10 +31,10 @@ record CaseRules(PaymentBooks books) {
             boolean proposed = outflow.kind() == Kind.TRANSFER && outflow.state() == Outflow.State.REPORTED;
             if (proposed || outflow.status().isOverdue()) {
                 CaseReason reason = proposed ? CaseReason.TRANSFER_UNAPPROVED : CaseReason.HINT_UNPROVEN;
-                cases.add(new Case(reason, outflow.pays(), outflow.id(), books.counted(outflow), ""));
+                cases.add(new Case(reason, outflow.paysRefundId(), outflow.id(), books.countedMinor(outflow), ""));
             }
         }
-        if (books.read() == PaymentBooks.Read.OVERDUE) {
+        if (books.readState() == PaymentBooks.ReadState.OVERDUE) {
             cases.add(new Case(
                     CaseReason.PAYMENT_UNREAD, null, null, books.captured().minor(), ""));
         }
@@ -44,7 +44,7 @@ record CaseRules(PaymentBooks books) {
         if (excess > 0) {
             cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
         } else {
-            new Payouts(books).repeats(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
+            new Payouts(books).findDoublePayments(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
         }
         return cases;
     }
@@ -57,13 +57,13 @@ record CaseRules(PaymentBooks books) {
     private String payoutsFingerprint(@Nullable Refund refund) {
         return Stream.of(
                         refund == null ? Stream.<Outflow>of() : confirmedFor(refund).stream(),
-                        books.unusual(),
+                        books.outflowsForFingerprint(),
                         books.outflows().stream().filter(outflow -> debtsClosedBy(outflow) > 0))
                 .flatMap(Function.identity())
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .sorted(Comparator.comparingLong(Outflow::id))
-                .map(paid -> paid.id() + " " + paid.amount() + " " + paid.pays() + " " + paid.isPending() + " "
+                .map(paid -> paid.id() + " " + paid.amount() + " " + paid.paysRefundId() + " " + paid.isPending() + " "
                         + debtsClosedBy(paid))
                 .toList()
                 .toString();
@@ -109,8 +109,8 @@ record CaseRules(PaymentBooks books) {
      * The case names the newest refund that the repeated payouts belong to. Its fingerprint lists those payouts, so a
      * further payout opens the case again after operators have accepted it.
      */
-    private Case paidTwice(Payouts.Repeat repeat) {
-        Refund newest = repeat.of().stream()
+    private Case paidTwice(Payouts.DoublePayment repeat) {
+        Refund newest = repeat.others().stream()
                 .flatMap(payout -> payout.refunds().stream())
                 .max(Comparator.comparingLong(Refund::id))
                 .orElse(null);
@@ -118,18 +118,18 @@ record CaseRules(PaymentBooks books) {
                 CaseReason.PAID_TWICE,
                 newest == null ? null : newest.id(),
                 repeat.outflow().id(),
-                newest == null ? books.counted(repeat.outflow()) : newest.amountMinor(),
-                repeat.of().stream().map(payout -> payout.outflow().id()).toList() + " " + payoutsFingerprint(newest));
+                newest == null ? books.countedMinor(repeat.outflow()) : newest.amountMinor(),
+                repeat.others().stream().map(payout -> payout.outflow().id()).toList() + " " + payoutsFingerprint(newest));
     }
 
     @Nullable
-    CaseReason difference(Refund refund) {
+    CaseReason closedRefundMismatch(Refund refund) {
         if (!refund.state().isClosed()) {
             return null;
         }
         List<Outflow> paid = confirmedFor(refund);
         if (paid.isEmpty()) {
-            return refund.isToldPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
+            return refund.isReportedAsPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
         if (paid.size() > 1) {
             return refund.paidAnotherWay() && amountLeftFor(refund, paid) < refund.amountMinor()
@@ -146,7 +146,7 @@ record CaseRules(PaymentBooks books) {
             }
             return only.isPending() && !only.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
-        boolean own = Objects.equals(only.pays(), refund.id());
+        boolean own = Objects.equals(only.paysRefundId(), refund.id());
         if (!refund.paidAnotherWay() || (own && only.kind() == Kind.REFUND)) {
             return CaseReason.SUCCEEDED_AFTER_FAILED;
         }
@@ -154,7 +154,7 @@ record CaseRules(PaymentBooks books) {
     }
 
     long shortfall(Refund refund, List<Outflow> others) {
-        if (!refund.isToldPaid()) {
+        if (!refund.isReportedAsPaid()) {
             return 0;
         }
         Booking booking = refund.booking();
@@ -166,7 +166,7 @@ record CaseRules(PaymentBooks books) {
                         confirmedFor(refund).stream(),
                         others.stream().filter(other -> other.isConfirmed() && books.hasKnownAmount(other)))
                 .distinct()
-                .mapToLong(outflow -> Math.min(books.counted(outflow), reportedPaid))
+                .mapToLong(outflow -> Math.min(books.countedMinor(outflow), reportedPaid))
                 .sum();
         return Math.max(0, reportedPaid - paid);
     }
@@ -179,20 +179,20 @@ record CaseRules(PaymentBooks books) {
                 && booked.source().isRefutable()
                 && books.outflows().stream()
                         .anyMatch(other -> other.kind() == Kind.REFUND
-                                && Objects.equals(other.pays(), booked.pays())
+                                && Objects.equals(other.paysRefundId(), booked.paysRefundId())
                                 && !other.source().isRefutable());
     }
 
     /** Whether the outflow's amount is known, and covers all the refunds that it is said to have paid. */
     private boolean coversItsDebts(Outflow outflow) {
-        return books.hasKnownAmount(outflow) && books.counted(outflow) >= debtsClosedBy(outflow);
+        return books.hasKnownAmount(outflow) && books.countedMinor(outflow) >= debtsClosedBy(outflow);
     }
 
     /** How much of these outflows is left for the refund, after the other refunds that they are said to have paid. */
     private long amountLeftFor(Refund refund, List<Outflow> paid) {
         return paid.stream()
                 .mapToLong(
-                        outflow -> books.counted(outflow) - Math.max(0, debtsClosedBy(outflow) - refund.amountMinor()))
+                        outflow -> books.countedMinor(outflow) - Math.max(0, debtsClosedBy(outflow) - refund.amountMinor()))
                 .map(left -> Math.max(0, left))
                 .sum();
     }
@@ -200,34 +200,34 @@ record CaseRules(PaymentBooks books) {
     /** The sum of the refunds that this outflow is said to have paid. */
     private long debtsClosedBy(Outflow outflow) {
         long debts = books.answers().stream()
-                .filter(answer -> answer.paid() && Objects.equals(answer.outflowId(), outflow.id()))
+                .filter(answer -> answer.isSameDebt() && Objects.equals(answer.outflowId(), outflow.id()))
                 .map(answer -> books.refund(answer.refundId()))
                 .filter(Refund::paidAnotherWay)
                 .distinct()
                 .mapToLong(Refund::amountMinor)
                 .sum();
-        Refund own = outflow.pays() == null ? null : books.find(outflow.pays());
-        if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isToldPaid() : books.isBooked(outflow))) {
+        Refund own = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
+        if (own == null || !(outflow.kind() == Kind.TRANSFER ? own.isReportedAsPaid() : books.isBooked(outflow))) {
             return debts;
         }
         // The outflow has also paid its own refund. That adds to the debts, unless operators said that its own refund
         // and the one that they closed with it are the same debt.
-        boolean isFurtherDebt = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.counted(outflow)))
+        boolean isFurtherDebt = (outflow.kind() == Kind.REFUND && !own.wasSentAs(outflow, books.countedMinor(outflow)))
                 || books.answers().stream()
-                        .anyMatch(answer -> answer.paid()
+                        .anyMatch(answer -> answer.isSameDebt()
                                 && Objects.equals(answer.outflowId(), outflow.id())
                                 && answer.refundId() != own.id()
-                                && !answer.names(own));
+                                && !answer.isAboutRefund(own));
         return isFurtherDebt ? debts + own.amountMinor() : debts;
     }
 
     /** The refund's own confirmed outflows, and those that two operators have named as having paid its debt. */
     private List<Outflow> confirmedFor(Refund refund) {
         Stream<Outflow> others = books.answers().stream()
-                .filter(answer -> refund.isToldPaid() && answer.paid() && answer.refundId() == refund.id())
+                .filter(answer -> refund.isReportedAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
                 .flatMap(answer ->
                         books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
-        return Stream.concat(books.paying(refund).stream(), others)
+        return Stream.concat(books.outflowsOf(refund).stream(), others)
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .toList();

@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param hasWebhookGap whether the provider's webhooks may have been lost, and operators have not accepted that yet
  * @param doubt null unless a send of the refund may have been lost
  * @param lostKeys null unless the refund was sent, and a lost send may have used one of its keys
- * @param repeatsSince null unless this refund may be the caller's repeat of a request that the database lost; else the
+ * @param lostRequestsSince null unless this refund may be the caller's repeat of a request that the database lost; else the
  *     earliest time of such a lost request
  */
 public record DatabaseTrust(
-        Check check,
+        LossCheck check,
         boolean hasWebhookGap,
-        @Nullable Doubt doubt,
+        @Nullable FailoverDoubt doubt,
         @Nullable LostKeys lostKeys,
-        @Nullable Instant repeatsSince) {
+        @Nullable Instant lostRequestsSince) {
 
     /** The state of the checks for lost commits. Nothing is sent or cancelled unless it is {@link #PASSED}. */
-    public enum Check {
+    public enum LossCheck {
         PASSED,
         /** This instance has not checked recently that its database is still the one in use. */
         OVERDUE,
@@ -35,7 +35,7 @@ public record DatabaseTrust(
 
     /** Whether the database may lack commits, and no operator has adopted it since. */
     public boolean mayBeBehind() {
-        return check == Check.RESTARTED || check == Check.FAILED;
+        return check == LossCheck.RESTARTED || check == LossCheck.FAILED;
     }
 
     /** Whether the provider may have got a send of this refund that the database does not show. */
@@ -45,7 +45,7 @@ public record DatabaseTrust(
 
     /** Whether a refund without a recorded send may be reported as cancelled. */
     public boolean allowsCancel() {
-        return check == Check.PASSED && doubt == null;
+        return check == LossCheck.PASSED && doubt == null;
     }
 
     /**
@@ -54,7 +54,7 @@ public record DatabaseTrust(
      * refunds but no chargebacks.
      */
     public boolean waitsForLostWebhooks(ProviderContract contract) {
-        return hasWebhookGap && (!contract.terms().readsPayment() || contract.goesByDifference());
+        return hasWebhookGap && (!contract.capabilities().readsPayment() || contract.looksUpByDifference());
     }
 
     /** Whether the provider may have forgotten a key under which a lost send has paid the refund, and cannot show that payout. */

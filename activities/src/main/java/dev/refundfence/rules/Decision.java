@@ -12,14 +12,14 @@ public sealed interface Decision {
 
     /** One line for operators. */
     default String text() {
-        return OperatorText.line(
+        return OperatorText.oneLine(
                 switch (this) {
                     case Complete c -> "complete: book refund " + c.providerRefundId();
                     case Reschedule r ->
-                        "reschedule: " + r.next().word() + " in " + OperatorText.time(r.after()) + ", because "
+                        "reschedule: " + r.next().word() + " in " + OperatorText.formatDuration(r.after()) + ", because "
                                 + r.why().text();
                     case Fail f -> "fail: " + f.code();
-                    case Review r ->
+                    case ManualReview r ->
                         "review: " + r.reason().word() + ", because " + r.why().text();
                 });
     }
@@ -30,7 +30,7 @@ public sealed interface Decision {
             case Complete c -> CallReport.Verdict.COMPLETE;
             case Reschedule r -> CallReport.Verdict.RESCHEDULE;
             case Fail f -> CallReport.Verdict.FAIL;
-            case Review r -> CallReport.Verdict.MANUAL_REVIEW;
+            case ManualReview r -> CallReport.Verdict.MANUAL_REVIEW;
         };
     }
 
@@ -44,13 +44,13 @@ public sealed interface Decision {
      * @param after how long to wait, by the database's clock
      * @param why the reason, for operators
      */
-    record Reschedule(NextAction next, Duration after, Why why) implements Decision {}
+    record Reschedule(NextAction next, Duration after, Explanation why) implements Decision {}
 
     /** No money moved and none will: book the failure and release the reservation. {@code code} is the provider's. */
     record Fail(String code) implements Decision {}
 
     /** Put the refund into manual review, where an operator decides. */
-    record Review(ReviewReason reason, Why why) implements Decision {}
+    record ManualReview(ReviewReason reason, Explanation why) implements Decision {}
 
     /**
      * The explanation of a reschedule or a review.
@@ -58,10 +58,10 @@ public sealed interface Decision {
      * @param text for operators
      * @param providerRefundId the id from a pending reply, to be stored with the job; null if none
      */
-    record Why(String text, @Nullable String providerRefundId) {
+    record Explanation(String text, @Nullable String providerRefundId) {
 
-        public static Why because(String text) {
-            return new Why(text, null);
+        public static Explanation because(String text) {
+            return new Explanation(text, null);
         }
     }
 }

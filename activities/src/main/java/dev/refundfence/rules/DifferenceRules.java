@@ -24,14 +24,14 @@ public final class DifferenceRules {
     private DifferenceRules() {}
 
     /** The refunded total that the provider should show: the sum of all confirmed refunds in our records. */
-    public static long booked(PaymentBooks books) {
+    public static long expectedTotal(PaymentBooks books) {
         return books.summed().refunded() + books.sum(DifferenceRules::isInTotal);
     }
 
     /**
      * The amounts, by id, of the provider's listed refunds that our records lack. {@code books} must have every refund.
      */
-    public static Map<String, Long> unknown(RefundedTotal total, PaymentBooks books) {
+    public static Map<String, Long> unknownRefunds(RefundedTotal total, PaymentBooks books) {
         Set<String> known = books.outflows().stream()
                 .filter(DifferenceRules::isInTotal)
                 .map(Outflow::reference)
@@ -53,7 +53,7 @@ public final class DifferenceRules {
         return !mayGetALateRequest(books)
                 && books.outflows().stream()
                         .filter(outflow -> outflow.kind() == Outflow.Kind.REFUND)
-                        .noneMatch(outflow -> outflow.pays() == null
+                        .noneMatch(outflow -> outflow.paysRefundId() == null
                                 || outflow.assigned()
                                 || outflow.source().isRefutable());
     }
@@ -61,7 +61,7 @@ public final class DifferenceRules {
     /** Whether a person has ended a refund of the payment as unpaid whose request the provider never refused. */
     private static boolean mayGetALateRequest(PaymentBooks books) {
         return books.refunds().stream()
-                .anyMatch(refund -> refund.endedUnpaid() && refund.sent() && !refund.turnedAway());
+                .anyMatch(refund -> refund.endedUnpaid() && refund.sent() && !refund.noSendExecuted());
     }
 
     /**
@@ -70,7 +70,7 @@ public final class DifferenceRules {
      * @param baselineMinor the payment's refunded total just before the send
      * @param accepted the provider's reply that the refund is pending; null if there is none
      * @param wasPending whether any look-up since the send has shown a pending refund
-     * @param isOver whether the send can no longer arrive, and would show in the total by now
+     * @param canNoLongerArrive whether the send can no longer arrive, and would show in the total by now
      * @param localId the id under which the refund is booked if the provider gives none
      */
     public record Send(
@@ -78,34 +78,34 @@ public final class DifferenceRules {
             long amountMinor,
             ProviderOutcome.@Nullable Pending accepted,
             boolean wasPending,
-            boolean isOver,
+            boolean canNoLongerArrive,
             String localId) {}
 
     /**
      * The payment as it was read after the send.
      *
-     * @param unknown the listed refunds that our records lack
-     * @param isOursAlone whether the merchant has declared itself the only refunder, and none of our records
+     * @param unknownRefunds the listed refunds that our records lack
+     * @param isOnlyRefunder whether the merchant has declared itself the only refunder, and none of our records
      *     contradicts that
      */
-    public record Read(RefundedTotal total, long capturedMinor, Map<String, Long> unknown, boolean isOursAlone) {
+    public record PaymentAfterSend(RefundedTotal total, long capturedMinor, Map<String, Long> unknownRefunds, boolean isOnlyRefunder) {
 
         /**
          * The id under which to book our send: that of the only new refund, if it has this amount. {@code otherwise} if
          * the provider lists no refunds. Null if the list has no such single match.
          */
-        public @Nullable String idOf(long amountMinor, String otherwise) {
+        public @Nullable String bookingId(long amountMinor, String otherwise) {
             if (total.listed().isEmpty()) {
                 return otherwise;
             }
-            return unknown.size() == 1 && unknown.containsValue(amountMinor)
-                    ? unknown.keySet().iterator().next()
+            return unknownRefunds.size() == 1 && unknownRefunds.containsValue(amountMinor)
+                    ? unknownRefunds.keySet().iterator().next()
                     : null;
         }
     }
 
     /** Infers the send's outcome from the payment's total. No outcome, not even a not-found, leads to a resend. */
-    public static ProviderOutcome judge(Send send, Read read) {
+    public static ProviderOutcome inferOutcome(Send send, PaymentAfterSend read) {
         RefundedTotal total = read.total();
         String named = send.accepted() == null ? null : send.accepted().providerRefundId();
         if (named != null) {
@@ -131,13 +131,13 @@ public final class DifferenceRules {
                     : unclear(send);
         }
         // If the payment is now refunded in full, the customer cannot be owed more, whoever made the last refund.
-        boolean isOurs = send.accepted() != null || total.minor() == read.capturedMinor() || read.isOursAlone();
-        String id = read.idOf(send.amountMinor(), send.localId());
+        boolean isOurs = send.accepted() != null || total.minor() == read.capturedMinor() || read.isOnlyRefunder();
+        String id = read.bookingId(send.amountMinor(), send.localId());
         return isOurs && id != null ? new ProviderOutcome.Succeeded(id) : unclear(send);
     }
 
     // Manual review begins only when our own send can no longer change the total. Until then, look up again.
     private static ProviderOutcome unclear(Send send) {
-        return send.isOver() ? UNCLEAR : new ProviderOutcome.Unknown("the total does not tell yet");
+        return send.canNoLongerArrive() ? UNCLEAR : new ProviderOutcome.Unknown("the total does not tell yet");
     }
 }

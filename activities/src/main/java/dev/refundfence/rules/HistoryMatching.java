@@ -36,26 +36,26 @@ public final class HistoryMatching {
      * @param amount null if unknown
      * @param madeBy a time by which the provider had made it; null if unknown
      * @param operationKey the key of our refund that it belongs to; null if none
-     * @param isExpected whether the caller's declaration should contain it, because it was declared before, or the
+     * @param shouldBeDeclared whether the caller's declaration should contain it, because it was declared before, or the
      *     provider lists all refunds
      */
-    public record Known(
+    public record KnownRefund(
             String reference,
             boolean hasId,
             @Nullable Money amount,
             boolean counts,
             @Nullable Instant madeBy,
             @Nullable String operationKey,
-            boolean isExpected) {}
+            boolean shouldBeDeclared) {}
 
     /**
      * Maps the index of each declared refund to its match. No known refund is used twice. A new refund has no entry.
      */
-    public static Map<Integer, Known> match(List<EarlierRefund> declared, String currency, Collection<Known> known) {
-        List<BiPredicate<EarlierRefund, Known>> surestFirst = List.of(
+    public static Map<Integer, KnownRefund> match(List<EarlierRefund> declared, String currency, Collection<KnownRefund> known) {
+        List<BiPredicate<EarlierRefund, KnownRefund>> surestFirst = List.of(
                 (refund, other) -> other.reference().equals(refund.providerRefundId()),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
-                        && (other.counts() || other.isExpected())
+                        && (other.counts() || other.shouldBeDeclared())
                         && other.operationKey() != null
                         && other.operationKey().equals(refund.operationKey()),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
@@ -63,7 +63,7 @@ public final class HistoryMatching {
                         && other.operationKey() == null
                         && fitsByDate(refund, other),
                 (refund, other) -> mayBeTheSame(refund, other, currency)
-                        && other.isExpected()
+                        && other.shouldBeDeclared()
                         && other.counts()
                         && refund.operationKey() == null
                         && fitsByDate(refund, other));
@@ -73,10 +73,10 @@ public final class HistoryMatching {
                 .sorted(Comparator.comparing(
                         (Integer i) -> declared.get(i).refundedAt(), Comparator.nullsLast(Comparator.naturalOrder())))
                 .toList();
-        List<Known> free = new ArrayList<>(known);
-        free.sort(Comparator.comparing(Known::madeBy, Comparator.nullsLast(Comparator.naturalOrder())));
-        Map<Integer, Known> matches = new HashMap<>();
-        for (BiPredicate<EarlierRefund, Known> rule : surestFirst) {
+        List<KnownRefund> free = new ArrayList<>(known);
+        free.sort(Comparator.comparing(KnownRefund::madeBy, Comparator.nullsLast(Comparator.naturalOrder())));
+        Map<Integer, KnownRefund> matches = new HashMap<>();
+        for (BiPredicate<EarlierRefund, KnownRefund> rule : surestFirst) {
             for (int i : datedFirst) {
                 free.stream()
                         .filter(other -> !matches.containsKey(i) && rule.test(declared.get(i), other))
@@ -88,14 +88,14 @@ public final class HistoryMatching {
         return matches;
     }
 
-    private static boolean mayBeTheSame(EarlierRefund refund, Known other, String currency) {
+    private static boolean mayBeTheSame(EarlierRefund refund, KnownRefund other, String currency) {
         return new Money(refund.amountMinor(), currency).equals(other.amount())
                 && (refund.providerRefundId() == null || !other.hasId());
     }
 
-    private static boolean fitsByDate(EarlierRefund refund, Known other) {
+    private static boolean fitsByDate(EarlierRefund refund, KnownRefund other) {
         if (refund.refundedAt() == null || other.madeBy() == null) {
-            return other.isExpected();
+            return other.shouldBeDeclared();
         }
         return Duration.between(refund.refundedAt(), other.madeBy()).abs().compareTo(DATE_MARGIN) <= 0;
     }

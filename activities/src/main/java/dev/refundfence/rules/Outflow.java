@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * the database's.
  *
  * @param reference the provider's id of the refund or dispute, or our own name for a transfer
- * @param pays the row id of our refund that this money belongs to; null if none
+ * @param paysRefundId the row id of our refund that this money belongs to; null if none
  * @param assigned whether we did not send it, and an operator or the caller has said that it pays that refund
  * @param amount as reported; null if unknown
  * @param watched whether it is looked up again even after the provider has confirmed it. Set when operators have
  *     decided on it or relied on it, when a list of refunds has lacked it, or when it was booked at a provider without
  *     keys
- * @param madeBy a time by which the provider had made it, rounded down to its precision; null if unknown
+ * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it counts, with this amount; null if it never did
  * @param confirmedAt when it was last confirmed, or {@linkplain #hasArrivedSince arrived}; null if never
  */
@@ -28,13 +28,13 @@ public record Outflow(
         long id,
         Kind kind,
         String reference,
-        @Nullable Long pays,
+        @Nullable Long paysRefundId,
         boolean assigned,
         @Nullable Money amount,
         OutflowStatus status,
         Source source,
         boolean watched,
-        @Nullable Instant madeBy,
+        @Nullable Instant createdNoLaterThan,
         @Nullable Instant countedAt,
         @Nullable Instant confirmedAt) {
 
@@ -52,7 +52,7 @@ public record Outflow(
     }
 
     /** The type of the event that reported an {@link Source#UNCOLLECTED} outflow; null for any other source. */
-    public @Nullable String uncollectedBy() {
+    public @Nullable String uncollectedEventType() {
         return source == Source.UNCOLLECTED ? reference.substring(reference.indexOf(' ') + 1) : null;
     }
 
@@ -114,7 +114,7 @@ public record Outflow(
     }
 
     /** Whether it is a lost dispute that only the caller has reported. */
-    public boolean isCallersLoss() {
+    public boolean isCallerReportedLoss() {
         return kind == Kind.DISPUTE && source == Source.CALLER;
     }
 
@@ -127,7 +127,7 @@ public record Outflow(
     public static final String TRANSFER_PREFIX = "resolution-";
 
     /** The reference of the bank transfer that an operator's proposal with this id has recorded. */
-    public static String transferOf(long proposal) {
+    public static String transferReference(long proposal) {
         return TRANSFER_PREFIX + proposal;
     }
 
@@ -160,30 +160,30 @@ public record Outflow(
      * it only now.
      */
     boolean predates(Instant request) {
-        return learntAt().isBefore(request) || (kind == Kind.REFUND && isBefore(madeBy, request.minus(DATE_MARGIN)));
+        return learntAt().isBefore(request) || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(DATE_MARGIN)));
     }
 
     /** Whether we had heard of it, or the provider had made it, before that time. */
     public boolean leftBefore(Instant time) {
-        return isBefore(countedAt, time) || isBefore(madeBy, time);
+        return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
     }
 
     /** Whether it has failed or was dismissed, but a webhook that no look-up has checked yet says otherwise. */
-    public boolean isReversedButInDoubt() {
-        OutflowStatus.Doubt doubt = status.doubt();
-        return !counts() && doubt != null && !doubt.refutable() && status.isInDoubt();
+    public boolean isReversedButContradicted() {
+        OutflowStatus.OpenHint doubt = status.openHint();
+        return !counts() && doubt != null && !doubt.refutable() && status.hasContradictingHint();
     }
 
     /** Whether it is confirmed, but a report that no look-up has checked yet gives another status than "succeeded". */
     public boolean mayHaveComeBack() {
-        OutflowStatus.Doubt doubt = status.doubt();
-        return isConfirmed() && doubt != null && doubt.says() != ReportedRefund.Status.SUCCEEDED;
+        OutflowStatus.OpenHint doubt = status.openHint();
+        return isConfirmed() && doubt != null && doubt.reportedStatus() != ReportedRefund.Status.SUCCEEDED;
     }
 
     /** Whether it is a lost dispute, and a settlement file shows a further chargeback that is not checked yet. */
     boolean mayHaveGrown() {
-        OutflowStatus.Doubt doubt = status.doubt();
-        return kind == Kind.DISPUTE && isConfirmed() && doubt != null && doubt.says() == ReportedRefund.Status.UNKNOWN;
+        OutflowStatus.OpenHint doubt = status.openHint();
+        return kind == Kind.DISPUTE && isConfirmed() && doubt != null && doubt.reportedStatus() == ReportedRefund.Status.UNKNOWN;
     }
 
     /**
@@ -191,7 +191,7 @@ public record Outflow(
      * or was a refund that the provider had not confirmed or had contradicted by a webhook.
      */
     public boolean hasArrivedSince(Outflow before) {
-        OutflowStatus.Doubt doubt = before.status.doubt();
+        OutflowStatus.OpenHint doubt = before.status.openHint();
         boolean wasContradicted = doubt != null && !doubt.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
         return status.proven() == ReportedRefund.Status.SUCCEEDED
                 && (before.isPending() || (kind == Kind.REFUND && (wasContradicted || before.status.proven() == null)));
@@ -200,39 +200,39 @@ public record Outflow(
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
     boolean isDismissedAgainstProof() {
         return !counts()
-                && !isCallersLoss()
+                && !isCallerReportedLoss()
                 && status.proven() != null
                 && status.proven() != ReportedRefund.Status.FAILED;
     }
 
     /** Whether the outflow must be looked up: it is pending, has an unchecked report, or is {@code watched}. */
     public boolean needsLookUp() {
-        boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallersLoss();
+        boolean isDismissedUnproven = status.overruled() && status.proven() == null && !isCallerReportedLoss();
         return status.needsLookUp()
                 || (kind != Kind.TRANSFER && watched && (counts() || isDismissedAgainstProof() || isDismissedUnproven));
     }
 
     /** A text that changes when the money or its unchecked reports change, so that an outdated decision is noticed. */
-    public String facts() {
-        return money() + " " + status.isInDoubt();
+    public String fingerprint() {
+        return moneyFingerprint() + " " + status.hasContradictingHint();
     }
 
     /** A text that changes when the outflow's state, amount, refund or proven status changes. */
-    public String money() {
-        return id + " " + state() + " " + amount + " " + pays + " " + status.proven();
+    public String moneyFingerprint() {
+        return id + " " + state() + " " + amount + " " + paysRefundId + " " + status.proven();
     }
 
     /** For people, such as {@code refund re_1 of 25.00 EUR}. */
     public String describe() {
         if (source == Source.UNCOLLECTED) {
-            return "an uncollected amount (" + uncollectedBy() + ")";
+            return "an uncollected amount (" + uncollectedEventType() + ")";
         }
         String of = amount == null ? "" : " of " + amount;
         return kind == Kind.UNEXPLAINED ? "an unexplained outflow" + of : kind.word() + " " + reference + of;
     }
 
     /** Adds two amounts up to a cap, so that a file with thousands of huge false amounts cannot overflow the sum. */
-    static long plus(long sum, long minor) {
+    static long cappedSum(long sum, long minor) {
         return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
     }
 

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param proven the status in the provider's latest proof; null if there is none
  * @param overruled whether operators have set the state, or have closed a refund with it
- * @param doubt the hint that no proof has answered; null if there is none
+ * @param openHint the hint that no proof has answered; null if there is none
  */
 public record OutflowStatus(
         State state,
         @Nullable Status proven,
         boolean overruled,
-        @Nullable Doubt doubt) {
+        @Nullable OpenHint openHint) {
 
     /** The status before any report. It is {@code REVERSED}, so that it does not lower the balance. */
     public static final OutflowStatus NONE = new OutflowStatus(State.REVERSED, null, false, null);
@@ -40,26 +40,26 @@ public record OutflowStatus(
      * @param denials how many look-ups have contradicted it
      * @param overdue whether look-ups have not settled it, so that operators must decide
      */
-    public record Doubt(Status says, boolean refutable, Instant since, int denials, boolean overdue) {
+    public record OpenHint(Status reportedStatus, boolean refutable, Instant since, int denials, boolean overdue) {
 
         // Hints arrive in any order, and a look-up may lag behind a failure. So no later hint replaces a hint of a
         // failure.
-        private Doubt mergedWith(Status also, boolean alsoRefutable) {
-            if (says == Status.FAILED && also != Status.FAILED) {
+        private OpenHint mergedWith(Status also, boolean alsoRefutable) {
+            if (reportedStatus == Status.FAILED && also != Status.FAILED) {
                 return this;
             }
             // Keep the earlier hint's status. If it became "succeeded", even a proof of success that is older than the
             // earlier hint would end the checking.
             if (also == Status.SUCCEEDED) {
-                return new Doubt(says, alsoRefutable && refutable, since, 0, overdue);
+                return new OpenHint(reportedStatus, alsoRefutable && refutable, since, 0, overdue);
             }
-            return new Doubt(also, alsoRefutable && (refutable || says != also), since, 0, overdue);
+            return new OpenHint(also, alsoRefutable && (refutable || reportedStatus != also), since, 0, overdue);
         }
 
-        private Doubt afterDenial(LookupPromise promise, Instant now) {
+        private OpenHint afterDenial(LookupPromise promise, Instant now) {
             return now.isBefore(since.plus(promise.visibilityDelay()))
                     ? this
-                    : new Doubt(says, refutable, since, denials + 1, overdue);
+                    : new OpenHint(reportedStatus, refutable, since, denials + 1, overdue);
         }
 
         // Refuting a hint takes as many denials, over as long a span, as the contract requires for a not-found.
@@ -68,8 +68,8 @@ public record OutflowStatus(
                     && !now.isBefore(since.plus(promise.visibilityDelay()).plus(promise.notFoundSpan()));
         }
 
-        private Doubt asOverdueHint() {
-            return new Doubt(says, refutable, since, denials, true);
+        private OpenHint asOverdueHint() {
+            return new OpenHint(reportedStatus, refutable, since, denials, true);
         }
     }
 
@@ -77,18 +77,18 @@ public record OutflowStatus(
      * Whether an open hint contradicts our records. A hint of a failure does not contradict a reversed outflow. It is
      * kept all the same, because an older report of the success may still arrive.
      */
-    public boolean isInDoubt() {
-        return doubt != null && !(state == State.REVERSED && doubt.says() == Status.FAILED);
+    public boolean hasContradictingHint() {
+        return openHint != null && !(state == State.REVERSED && openHint.reportedStatus() == Status.FAILED);
     }
 
     /** Whether a contradicting hint is overdue, so that operators get a case. */
     public boolean isOverdue() {
-        return doubt != null && doubt.overdue() && isInDoubt();
+        return openHint != null && openHint.overdue() && hasContradictingHint();
     }
 
     /** Whether the outflow must be looked up, because a hint contradicts our records or the outflow is pending. */
     public boolean needsLookUp() {
-        return isInDoubt() || proven == Status.PENDING;
+        return hasContradictingHint() || proven == Status.PENDING;
     }
 
     /**
@@ -99,7 +99,7 @@ public record OutflowStatus(
      *
      * @param failureIsFinal false if the provider may execute a failed refund again
      */
-    public OutflowStatus hinted(Status says, boolean refutable, boolean failureIsFinal, Instant now) {
+    public OutflowStatus afterHint(Status says, boolean refutable, boolean failureIsFinal, Instant now) {
         // A hint of "pending" after a proof is always checked. A refund whose bank transfer bounces goes from succeeded
         // to pending again, and we may have missed the success in between.
         boolean agrees = says == Status.FAILED
@@ -117,16 +117,16 @@ public record OutflowStatus(
                 revives ? State.REPORTED : state,
                 proven,
                 overruled && !revives,
-                doubt == null ? new Doubt(says, refutable, now, 0, false) : doubt.mergedWith(says, refutable));
+                openHint == null ? new OpenHint(says, refutable, now, 0, false) : openHint.mergedWith(says, refutable));
     }
 
     /**
      * The status after a settlement file's line about this dispute. If the provider has already proven the loss, the
      * line may be a further chargeback, so a look-up is due.
      */
-    public OutflowStatus chargedBackAgain(Instant now) {
-        return state == State.CONFIRMED && proven != null && doubt == null
-                ? hinted(Status.UNKNOWN, true, false, now)
+    public OutflowStatus afterChargebackLine(Instant now) {
+        return state == State.CONFIRMED && proven != null && openHint == null
+                ? afterHint(Status.UNKNOWN, true, false, now)
                 : this;
     }
 
@@ -139,7 +139,7 @@ public record OutflowStatus(
         boolean failed = shown == Status.FAILED;
         boolean contradicts = failed ? state != State.REVERSED : proven == Status.FAILED;
         if (shown == Status.UNKNOWN || (contradicts && !current && !failureIsFinal)) {
-            return hinted(shown, false, failureIsFinal, now);
+            return afterHint(shown, false, failureIsFinal, now);
         }
         if ((!failed && proven == Status.FAILED && failureIsFinal)
                 || (shown == Status.PENDING && proven == Status.SUCCEEDED && !current)) {
@@ -147,42 +147,42 @@ public record OutflowStatus(
         }
         boolean overrulingStands = overruled && shown == proven;
         boolean hintMayBeNewer = !failed
-                && doubt != null
-                && (doubt.says() == Status.FAILED
-                        || doubt.says() == Status.UNKNOWN
-                        || (doubt.says() == Status.PENDING && shown == Status.SUCCEEDED));
+                && openHint != null
+                && (openHint.reportedStatus() == Status.FAILED
+                        || openHint.reportedStatus() == Status.UNKNOWN
+                        || (openHint.reportedStatus() == Status.PENDING && shown == Status.SUCCEEDED));
         // Operators dismissed the outflow before its first proof came. They may have seen the money come back since, so
         // the outflow counts, and their dismissal becomes a hint of a failure that look-ups check.
         if (overruled && state == State.REVERSED && proven == null && !failed) {
-            return new OutflowStatus(State.CONFIRMED, shown, false, new Doubt(Status.FAILED, true, now, 0, false));
+            return new OutflowStatus(State.CONFIRMED, shown, false, new OpenHint(Status.FAILED, true, now, 0, false));
         }
         return new OutflowStatus(
-                overrulingStands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, overrulingStands, hintMayBeNewer ? doubt : null);
+                overrulingStands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, overrulingStands, hintMayBeNewer ? openHint : null);
     }
 
     /** The status after a look-up that began after the newest hint, and found the outflow. */
-    public OutflowStatus shown(Status shown, boolean failureIsFinal, ProviderContract contract, Instant now) {
+    public OutflowStatus afterFound(Status shown, boolean failureIsFinal, ProviderContract contract, Instant now) {
         if (shown == Status.UNKNOWN) {
-            return unanswered(contract, now);
+            return afterUnansweredLookUp(contract, now);
         }
         // Example: the provider answers "failed", and a look-up then shows "succeeded". Once that look-up cannot be
         // a stale one, the money counts, although the provider has promised that its failures are final.
         if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
-            boolean mayBeStale = doubt == null
-                    || now.isBefore(doubt.since().plus(contract.lookup().visibilityDelay()));
+            boolean mayBeStale = openHint == null
+                    || now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
             return mayBeStale
-                    ? hinted(shown, false, true, now)
+                    ? afterHint(shown, false, true, now)
                     : afterProof(shown, true, false, now).with(null);
         }
         OutflowStatus after = afterProof(shown, true, failureIsFinal, now);
-        Doubt open = after.doubt;
-        if (doubt == null || open == null || open.says() != Status.FAILED || after.state == State.REVERSED) {
+        OpenHint open = after.openHint;
+        if (openHint == null || open == null || open.reportedStatus() != Status.FAILED || after.state == State.REVERSED) {
             return after.with(null);
         }
-        Doubt denied = open.afterDenial(contract.lookup(), now);
+        OpenHint denied = open.afterDenial(contract.lookup(), now);
         return denied.refutable() && denied.isRefuted(contract.lookup(), now)
                 ? after.with(null)
-                : after.with(denied).unanswered(contract, now);
+                : after.with(denied).afterUnansweredLookUp(contract, now);
     }
 
     /**
@@ -191,11 +191,11 @@ public record OutflowStatus(
      *
      * @param refutable whether only operators or files have reported the outflow
      */
-    public OutflowStatus notFound(boolean refutable, ProviderContract contract, Instant now) {
-        if (doubt == null || !refutable || proven != null) {
-            return unanswered(contract, now);
+    public OutflowStatus afterNotFound(boolean refutable, ProviderContract contract, Instant now) {
+        if (openHint == null || !refutable || proven != null) {
+            return afterUnansweredLookUp(contract, now);
         }
-        Doubt denied = doubt.afterDenial(contract.lookup(), now);
+        OpenHint denied = openHint.afterDenial(contract.lookup(), now);
         if (!denied.isRefuted(contract.lookup(), now)) {
             return with(denied);
         }
@@ -210,56 +210,56 @@ public record OutflowStatus(
      * capture at Stripe. The outflow is forgotten, unless a proof or two operators have confirmed it. Operators'
      * confirmation becomes a case if it has an open hint, or the entry is of another payment.
      */
-    public OutflowStatus noRefund(boolean ofAnotherPayment, Instant now) {
+    public OutflowStatus afterNotARefund(boolean ofAnotherPayment, Instant now) {
         if (proven == Status.PENDING || proven == Status.SUCCEEDED) {
             return afterProof(Status.SUCCEEDED, true, true, now).with(null);
         }
         if (!overruled || state != State.CONFIRMED) {
             return NONE;
         }
-        if (doubt != null) {
-            return with(doubt.asOverdueHint());
+        if (openHint != null) {
+            return with(openHint.asOverdueHint());
         }
-        return ofAnotherPayment ? with(new Doubt(Status.SUCCEEDED, true, now, 0, true)) : this;
+        return ofAnotherPayment ? with(new OpenHint(Status.SUCCEEDED, true, now, 0, true)) : this;
     }
 
     /** The status after a look-up that got no answer, or where the provider has no look-up. */
-    public OutflowStatus unanswered(ProviderContract contract, Instant now) {
-        if (doubt == null || doubt.overdue()) {
+    public OutflowStatus afterUnansweredLookUp(ProviderContract contract, Instant now) {
+        if (openHint == null || openHint.overdue()) {
             return this;
         }
         // Drop a hint that is nearly always just outdated: one against a final failure, if it cannot be checked or is
         // from a person or a file, and a "pending" after a success that cannot be checked.
         boolean canAsk = !contract.lookup().ways().isEmpty();
         boolean hasFailed = state == State.REVERSED && proven == Status.FAILED && contract.isFailureFinal();
-        if ((hasFailed && (doubt.refutable() || !canAsk))
+        if ((hasFailed && (openHint.refutable() || !canAsk))
                 || (state == State.CONFIRMED && isPendingAgain() && !canAsk)) {
             return with(null);
         }
-        if (now.isBefore(doubt.since().plus(contract.timeLimits().unknownFor()))) {
+        if (now.isBefore(openHint.since().plus(contract.timeLimits().unknownFor()))) {
             return this;
         }
         // Keep checking an id that only operators or a file gave. When the provider answers again, it can show a typo.
         if (state == State.CONFIRMED
                 && proven == null
-                && doubt.refutable()
-                && doubt.says() == Status.SUCCEEDED
+                && openHint.refutable()
+                && openHint.reportedStatus() == Status.SUCCEEDED
                 && contract.lookup().findsAnyRefund()) {
             return this;
         }
         boolean changesNoSum = state == State.CONFIRMED
-                && (doubt.says() == Status.SUCCEEDED || doubt.says() == Status.PENDING)
+                && (openHint.reportedStatus() == Status.SUCCEEDED || openHint.reportedStatus() == Status.PENDING)
                 && !isPendingAgain();
-        return with(changesNoSum ? null : doubt.asOverdueHint());
+        return with(changesNoSum ? null : openHint.asOverdueHint());
     }
 
     /** A copy whose open hint is a case for operators at once. A look-up can still settle the hint. */
-    public OutflowStatus overdue() {
-        return with(doubt == null ? null : doubt.asOverdueHint());
+    public OutflowStatus withOverdueHint() {
+        return with(openHint == null ? null : openHint.asOverdueHint());
     }
 
     /** The status after two operators have confirmed or dismissed the outflow. Only a new proof changes it. */
-    public OutflowStatus overruledAs(State decided) {
+    public OutflowStatus afterOperatorDecision(State decided) {
         return new OutflowStatus(decided, currentProof(), true, null);
     }
 
@@ -273,33 +273,33 @@ public record OutflowStatus(
     /**
      * The status after operators have booked a refund as this outflow. An unconfirmed id gets a hint, to be looked up.
      */
-    public OutflowStatus booked(Instant now) {
+    public OutflowStatus afterOperatorBooking(Instant now) {
         if (state == State.CONFIRMED) {
-            return new OutflowStatus(state, proven, true, doubt);
+            return new OutflowStatus(state, proven, true, openHint);
         }
-        boolean mayHaveFailed = doubt != null && doubt.says() == Status.FAILED;
+        boolean mayHaveFailed = openHint != null && openHint.reportedStatus() == Status.FAILED;
         return new OutflowStatus(
                 State.CONFIRMED,
                 currentProof(),
                 true,
-                mayHaveFailed ? doubt : new Doubt(Status.SUCCEEDED, true, now, 0, false));
+                mayHaveFailed ? openHint : new OpenHint(Status.SUCCEEDED, true, now, 0, false));
     }
 
     /** Drops a proof of "pending", when operators have seen an outcome that no look-up could confirm. */
-    public OutflowStatus noLongerPending() {
-        return proven == Status.PENDING ? new OutflowStatus(state, null, overruled, doubt) : this;
+    public OutflowStatus withoutPendingProof() {
+        return proven == Status.PENDING ? new OutflowStatus(state, null, overruled, openHint) : this;
     }
 
     /** The delay until the next look-up: the age of the hint or outflow, within the contract's polling intervals. */
-    public Duration pause(Instant countedAt, ProviderContract contract, Instant now) {
+    public Duration nextLookUpDelay(Instant countedAt, ProviderContract contract, Instant now) {
         TimeLimits limits = contract.timeLimits();
-        Duration age = Duration.between(doubt == null ? countedAt : doubt.since(), now);
+        Duration age = Duration.between(openHint == null ? countedAt : openHint.since(), now);
         // At a provider without keys, check a booked refund when its send must be visible, and then ever more rarely.
-        if (contract.goesByDifference() && !needsLookUp()) {
-            return Backoff.longer(contract.sendShowsWithin(), age);
+        if (contract.looksUpByDifference() && !needsLookUp()) {
+            return Backoff.longer(contract.sendVisibleWithin(), age);
         }
         LookupPromise promise = contract.lookup();
-        Duration betweenDenials = doubt == null || doubt.denials() == 0 || doubt.denials() >= promise.notFoundTimes()
+        Duration betweenDenials = openHint == null || openHint.denials() == 0 || openHint.denials() >= promise.notFoundTimes()
                 ? Duration.ZERO
                 : promise.notFoundSpan().dividedBy(promise.notFoundTimes() - 1L);
         return Backoff.longer(
@@ -308,10 +308,10 @@ public record OutflowStatus(
     }
 
     private boolean isPendingAgain() {
-        return doubt != null && doubt.says() == Status.PENDING && proven == Status.SUCCEEDED;
+        return openHint != null && openHint.reportedStatus() == Status.PENDING && proven == Status.SUCCEEDED;
     }
 
-    private OutflowStatus with(@Nullable Doubt other) {
+    private OutflowStatus with(@Nullable OpenHint other) {
         return new OutflowStatus(state, proven, overruled, other);
     }
 }

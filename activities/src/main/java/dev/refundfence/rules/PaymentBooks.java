@@ -27,19 +27,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>To save reading, the books of a {@linkplain #isPlain() plain} payment may have some refunds only as a sum. For
  * example, a payment with 2,000 succeeded refunds of 1.00 and one that is being sent has that one refund, and 2,000.00
- * as {@link Summed}.
+ * as {@link SummedRefunds}.
  */
 public final class PaymentBooks {
 
     /**
      * One refund request of the payment, and what became of it.
      *
-     * @param newestShown the id of the payment's newest other refund that its approver was shown, or 0; null if nobody
+     * @param newestIdShownToApprover the id of the payment's newest other refund that its approver was shown, or 0; null if nobody
      *     has approved it
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether a send was begun
-     * @param turnedAway whether each of its sends is known not to have been carried out; false if there was none
-     * @param tookTurn whether it was sent to a provider without keys
+     * @param noSendExecuted whether each of its sends is known not to have been carried out; false if there was none
+     * @param wasSentWithoutKey whether it was sent to a provider without keys
      * @param lastUnansweredAt when its latest send began that has got no answer; null if there is none
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
@@ -51,12 +51,12 @@ public final class PaymentBooks {
             String operationKey,
             long amountMinor,
             Instant acceptedAt,
-            @Nullable Long newestShown,
+            @Nullable Long newestIdShownToApprover,
             RefundState state,
             boolean byOperator,
             boolean sent,
-            boolean turnedAway,
-            boolean tookTurn,
+            boolean noSendExecuted,
+            boolean wasSentWithoutKey,
             @Nullable Instant lastUnansweredAt,
             boolean refused,
             boolean endedUnpaid,
@@ -64,7 +64,7 @@ public final class PaymentBooks {
             @Nullable Booking booking,
             @Nullable InBatch batch) {
         /** When the refund was requested. For a batch's line that is the upload of the file. */
-        Instant askedAt() {
+        Instant requestedAt() {
             return batch == null ? acceptedAt : batch.uploadedAt();
         }
 
@@ -74,7 +74,7 @@ public final class PaymentBooks {
         }
 
         /** Whether we last told the caller that the customer has the money. */
-        public boolean isToldPaid() {
+        public boolean isReportedAsPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
         }
 
@@ -83,12 +83,12 @@ public final class PaymentBooks {
          * as its outcome. It has the turn from its send until it ends or that send is refused, also through a takeover or a review.
          */
         public boolean hasTurn() {
-            return tookTurn && !turnedAway && !state.isClosed();
+            return wasSentWithoutKey && !noSendExecuted && !state.isClosed();
         }
 
         /** Whether it has ended unpaid at a provider without keys, although its send may have reached that provider. */
         public boolean mayBePaidLate() {
-            return tookTurn && !turnedAway && state.isClosed() && booking == null;
+            return wasSentWithoutKey && !noSendExecuted && state.isClosed() && booking == null;
         }
 
         /** Whether the outflow is exactly what we sent for this refund, and the refund never ended unpaid. */
@@ -98,7 +98,7 @@ public final class PaymentBooks {
 
         boolean wasSentAs(Outflow outflow, long countedMinor) {
             return sent
-                    && !turnedAway
+                    && !noSendExecuted
                     && outflow.kind() == Kind.REFUND
                     && !outflow.assigned()
                     && countedMinor == amountMinor;
@@ -129,20 +129,20 @@ public final class PaymentBooks {
      *
      * @param otherRefundId the other refund that the answer is about, or that the operators took for the same debt;
      *     null if none
-     * @param paid false for "they are two debts"; true for "they are one debt, and that outflow has paid it"
+     * @param isSameDebt false for "they are two debts"; true for "they are one debt, and that outflow has paid it"
      */
-    public record Answer(
+    public record SameDebtAnswer(
             long refundId,
             @Nullable Long outflowId,
             @Nullable Long otherRefundId,
-            boolean paid,
+            boolean isSameDebt,
             Instant at) {
         /** Whether the answer is about this outflow, and was given after the outflow last began to count. */
-        boolean knew(Outflow outflow) {
+        boolean isAboutOutflow(Outflow outflow) {
             return Objects.equals(outflowId, outflow.id()) && !at.isBefore(outflow.learntAt());
         }
 
-        boolean names(Refund other) {
+        boolean isAboutRefund(Refund other) {
             return Objects.equals(otherRefundId, other.id());
         }
     }
@@ -159,10 +159,10 @@ public final class PaymentBooks {
     public record Sums(long reserved, long refunded, long outside, long reported, long excess) {}
 
     /** The sums of the refunds that were not loaded: those that await their first send, and the succeeded ones. */
-    public record Summed(long reserved, long refunded) {
+    public record SummedRefunds(long reserved, long refunded) {
 
         /** For books that have every refund. */
-        public static final Summed NONE = new Summed(0, 0);
+        public static final SummedRefunds NONE = new SummedRefunds(0, 0);
     }
 
     /** A question for operators. Its last field changes with the money behind it, which reopens an accepted case. */
@@ -171,7 +171,7 @@ public final class PaymentBooks {
             @Nullable Long refundId,
             @Nullable Long outflowId,
             long amountMinor,
-            String facts) {}
+            String fingerprint) {}
 
     /**
      * An outflow with what the desk and the APIs show beside it.
@@ -179,7 +179,7 @@ public final class PaymentBooks {
      * @param countedMinor what it takes from the balance unless a reservation covers it; zero if it is reversed
      * @param operationKey the key of the refund that it pays; null if none
      */
-    public record Entry(
+    public record OutflowEntry(
             Outflow outflow, long countedMinor, @Nullable String operationKey) {
 
         /** The outflow's id, by which an operator's decision names it. */
@@ -191,7 +191,7 @@ public final class PaymentBooks {
     /**
      * Whether a report contradicts our records, so that no money may leave until the payment is read at its provider.
      */
-    public enum Read {
+    public enum ReadState {
         NOT_NEEDED,
         AWAITED,
         /** The provider cannot be asked, or has not answered in time. Operators must look. */
@@ -199,12 +199,12 @@ public final class PaymentBooks {
     }
 
     private final Money captured;
-    private final Read read;
+    private final ReadState readState;
     private final @Nullable Instant firstRefusedAt;
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
-    private final List<Answer> answers;
-    private final Summed summed;
+    private final List<SameDebtAnswer> answers;
+    private final SummedRefunds summed;
     private final Map<Long, List<Outflow>> countingByRefund = new HashMap<>();
 
     /**
@@ -217,10 +217,10 @@ public final class PaymentBooks {
             @Nullable Instant firstRefusedAt,
             Collection<Refund> refunds,
             List<Outflow> outflows,
-            List<Answer> answers,
-            Summed summed,
-            Read read) {
-        this.read = read;
+            List<SameDebtAnswer> answers,
+            SummedRefunds summed,
+            ReadState read) {
+        this.readState = read;
         this.summed = summed;
         this.captured = captured;
         this.firstRefusedAt = firstRefusedAt;
@@ -228,9 +228,9 @@ public final class PaymentBooks {
         this.answers = List.copyOf(answers);
         refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
         for (Outflow outflow : outflows) {
-            if (outflow.counts() && outflow.pays() != null) {
+            if (outflow.counts() && outflow.paysRefundId() != null) {
                 countingByRefund
-                        .computeIfAbsent(outflow.pays(), id -> new ArrayList<>())
+                        .computeIfAbsent(outflow.paysRefundId(), id -> new ArrayList<>())
                         .add(outflow);
             }
         }
@@ -240,7 +240,7 @@ public final class PaymentBooks {
     public PaymentBooks with(Refund refund) {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
-        return new PaymentBooks(captured, firstRefusedAt, changed.values(), outflows, answers, summed, read);
+        return new PaymentBooks(captured, firstRefusedAt, changed.values(), outflows, answers, summed, readState);
     }
 
     /** A copy in which this outflow is new or changed. */
@@ -249,25 +249,25 @@ public final class PaymentBooks {
                         outflows.stream().filter(other -> other.id() != outflow.id()), Stream.of(outflow))
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, answers, summed, read);
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), changed, answers, summed, readState);
     }
 
-    /** A copy whose {@link Summed} part is the payment's stored balance, less the refunds that these books have. */
-    public PaymentBooks completedTo(long reserved, long refunded) {
+    /** A copy whose {@link SummedRefunds} part is the payment's stored balance, less the refunds that these books have. */
+    public PaymentBooks withStoredBalance(long reserved, long refunded) {
         Sums own = sums();
-        var rest = new Summed(reserved - own.reserved(), refunded - own.refunded());
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, rest, read);
+        var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, answers, rest, readState);
     }
 
-    public Read read() {
-        return read;
+    public ReadState readState() {
+        return readState;
     }
 
     Money captured() {
         return captured;
     }
 
-    Summed summed() {
+    SummedRefunds summed() {
         return summed;
     }
 
@@ -284,33 +284,33 @@ public final class PaymentBooks {
         return refunds.values();
     }
 
-    List<Answer> answers() {
+    List<SameDebtAnswer> answers() {
         return answers;
     }
 
     /** When this refund's debt may first have been requested: by it, or by an earlier refused or unpaid request. */
-    Instant firstAsked(Refund refund) {
+    Instant firstRequestedAt(Refund refund) {
         return Stream.concat(
                         Stream.ofNullable(firstRefusedAt),
                         refunds.values().stream()
                                 .filter(other -> other.mayBeAskedAgain() || other.refused())
                                 .map(Refund::acceptedAt))
-                .reduce(refund.askedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
+                .reduce(refund.requestedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** Whether two operators have said that this refund is owed in addition to the money that {@code about} selects. */
-    boolean isAlsoOwed(Refund refund, Predicate<Answer> about) {
+    boolean isAlsoOwed(Refund refund, Predicate<SameDebtAnswer> about) {
         return answers.stream()
-                .anyMatch(answer -> !answer.paid() && answer.refundId() == refund.id() && about.test(answer));
+                .anyMatch(answer -> !answer.isSameDebt() && answer.refundId() == refund.id() && about.test(answer));
     }
 
-    /** The refund with this row id; null if it is only part of {@link Summed}, or of another payment. */
+    /** The refund with this row id; null if it is only part of {@link SummedRefunds}, or of another payment. */
     public @Nullable Refund find(long id) {
         return refunds.get(id);
     }
 
     /** The outflows that belong to this refund and are not reversed. */
-    public List<Outflow> paying(Refund refund) {
+    public List<Outflow> outflowsOf(Refund refund) {
         return List.copyOf(countingByRefund.getOrDefault(refund.id(), List.of()));
     }
 
@@ -318,11 +318,11 @@ public final class PaymentBooks {
      * The amount by which the outflow lowers the balance. If its amount is unknown or in another currency, that is the
      * amount of the refund that it pays, or else the whole payment.
      */
-    public long counted(Outflow outflow) {
+    public long countedMinor(Outflow outflow) {
         if (hasKnownAmount(outflow)) {
             return Objects.requireNonNull(outflow.amount()).minor();
         }
-        Refund refund = refunds.get(outflow.pays());
+        Refund refund = refunds.get(outflow.paysRefundId());
         return refund == null ? captured.minor() : refund.amountMinor();
     }
 
@@ -334,12 +334,12 @@ public final class PaymentBooks {
      * Whether the outflow is just our own send: its refund's only one, and not for a debt that may be asked for again.
      */
     private boolean isPlain(Outflow outflow) {
-        Refund refund = refunds.get(outflow.pays());
+        Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
-                && refund.explains(outflow, counted(outflow))
+                && refund.explains(outflow, countedMinor(outflow))
                 && (refund.booking() == null || (isBooked(outflow) && !outflow.isPending()))
                 && !mayReplaceAnother(refund)
-                && paying(refund).size() == 1;
+                && outflowsOf(refund).size() == 1;
     }
 
     /**
@@ -365,30 +365,30 @@ public final class PaymentBooks {
     }
 
     private boolean isByOperator(Outflow outflow) {
-        Refund refund = refunds.get(outflow.pays());
+        Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null && refund.byOperator();
     }
 
     /** Whether one of our refunds already represents the outflow, so that it is not listed separately for callers. */
     public boolean isAccountedFor(Outflow outflow) {
-        Refund refund = refunds.get(outflow.pays());
+        Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && outflow.kind() == Kind.REFUND
                 && (!outflow.counts() || !refund.state().isClosed() || isBooked(outflow));
     }
 
     boolean isBooked(Outflow outflow) {
-        Refund refund = refunds.get(outflow.pays());
+        Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
                 && refund.booking() != null
                 && outflow.kind() == Kind.REFUND
                 && refund.booking().providerRefundId().equals(outflow.reference());
     }
 
-    public Entry entry(Outflow outflow) {
-        Refund refund = refunds.get(outflow.pays());
-        return new Entry(
-                outflow, outflow.counts() ? counted(outflow) : 0, refund == null ? null : refund.operationKey());
+    public OutflowEntry entry(Outflow outflow) {
+        Refund refund = refunds.get(outflow.paysRefundId());
+        return new OutflowEntry(
+                outflow, outflow.counts() ? countedMinor(outflow) : 0, refund == null ? null : refund.operationKey());
     }
 
     /** The payment's balance. A refund takes the sum of its outflows, and at least its own amount while it is open. */
@@ -409,13 +409,13 @@ public final class PaymentBooks {
      * confirmed by the provider, and no case is open. Its refunds need not be compared with each other.
      */
     public boolean isPlain() {
-        return read == Read.NOT_NEEDED
+        return readState == ReadState.NOT_NEEDED
                 && openRefunds().noneMatch(Refund::byOperator)
                 && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
                 && outflows.stream()
                         .noneMatch(outflow -> outflow.counts()
                                 ? !isPlain(outflow) || isByOperator(outflow) || lacksProof(outflow)
-                                : outflow.isDismissedAgainstProof() || outflow.isReversedButInDoubt())
+                                : outflow.isDismissedAgainstProof() || outflow.isReversedButContradicted())
                 // A negative sum shows that the stored balance is wrong.
                 && summed.reserved() >= 0
                 && sums().excess() == 0
@@ -436,21 +436,21 @@ public final class PaymentBooks {
 
     /** Whether another system has made this refund, and the caller has only declared it. */
     private boolean isHistory(Refund refund) {
-        return paying(refund).stream().anyMatch(Outflow::isHistory);
+        return outflowsOf(refund).stream().anyMatch(Outflow::isHistory);
     }
 
     /** The amount that is reserved by open refunds which were never sent. Needs all refunds loaded. */
-    public long unsent() {
+    public long unsentMinor() {
         return openRefunds().filter(refund -> !refund.sent())
                 .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
                 .sum();
     }
 
     /** Whether a request was refused or ended unpaid, or any outflow, even a reversed one, belongs to no refund. */
-    public boolean hasHadTrouble() {
+    public boolean hasUnpaidOrOutsideMoney() {
         return firstRefusedAt != null
                 || refunds.values().stream().anyMatch(refund -> refund.endedUnpaid() || refund.refused())
-                || outflows.stream().anyMatch(outflow -> outflow.pays() == null);
+                || outflows.stream().anyMatch(outflow -> outflow.paysRefundId() == null);
     }
 
     /** Whether any refund {@linkplain Refund#hasTurn has the turn}. */
@@ -469,7 +469,7 @@ public final class PaymentBooks {
      * @param askedAt a database time before the payment was read
      */
     public boolean mayUnansweredSendArrive(Refund refund, ProviderContract contract, Instant askedAt) {
-        Instant shownIfBegunBy = askedAt.minus(contract.sendShowsWithin());
+        Instant shownIfBegunBy = askedAt.minus(contract.sendVisibleWithin());
         return refunds.values().stream()
                 .filter(other -> other.endedUnpaid() && other.id() != refund.id())
                 .flatMap(other -> Stream.ofNullable(other.lastUnansweredAt()))
@@ -482,7 +482,7 @@ public final class PaymentBooks {
      */
     private boolean lacksProof(Outflow outflow) {
         OutflowStatus status = outflow.status();
-        return (outflow.isConfirmed() || isBooked(outflow)) && (status.isInDoubt() || status.proven() == null);
+        return (outflow.isConfirmed() || isBooked(outflow)) && (status.hasContradictingHint() || status.proven() == null);
     }
 
     private long takenFromBalance(Predicate<Outflow> which) {
@@ -495,10 +495,10 @@ public final class PaymentBooks {
         return Math.max(
                 0,
                 refund.amountMinor()
-                        - paying(refund).stream()
+                        - outflowsOf(refund).stream()
                                 .filter(which.and(outflow -> !outflow.assigned()))
-                                .mapToLong(this::counted)
-                                .reduce(0, Outflow::plus));
+                                .mapToLong(this::countedMinor)
+                                .reduce(0, Outflow::cappedSum));
     }
 
     /**
@@ -510,7 +510,7 @@ public final class PaymentBooks {
                 + sum(outflow -> outflow.kind() == Kind.REFUND
                         && outflow.isConfirmed()
                         && outflow.status().proven() != null
-                        && !outflow.status().isInDoubt());
+                        && !outflow.status().hasContradictingHint());
     }
 
     /** Whether the provider's refunds may be about to change: one was reported, or one of ours is open. */
@@ -520,7 +520,7 @@ public final class PaymentBooks {
     }
 
     /** The part of a provider's refunded total that no outflow and no open send explains. */
-    public long unexplained(long totalMinor) {
+    public long unexplainedMinor(long totalMinor) {
         long sends = openRefunds().filter(Refund::sent)
                 .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
                 .sum();
@@ -534,30 +534,30 @@ public final class PaymentBooks {
 
     /** Whether a provider's refunded total has money that our records lack, and that operators have not decided on. False for null. */
     public boolean hasUndecidedExcess(@Nullable Money total) {
-        return total != null && unexplained(total.minor()) > 0 && !isDecided(total);
+        return total != null && unexplainedMinor(total.minor()) > 0 && !isExcessDecided(total);
     }
 
     /** Whether operators have confirmed or dismissed all that is unexplained in a provider's refunded total. False for null. */
-    public boolean isDecided(@Nullable Money total) {
+    public boolean isExcessDecided(@Nullable Money total) {
         return total != null
                 && outflows.stream()
                         .anyMatch(outflow -> outflow.kind() == Kind.UNEXPLAINED
                                 && outflow.status().overruled()
                                 && outflow.amount() != null
-                                && outflow.amount().minor() >= unexplained(total.minor()));
+                                && outflow.amount().minor() >= unexplainedMinor(total.minor()));
     }
 
     /**
      * The outflows that a look-up must confirm or refute before more money may leave. They include a failed refund that
      * may have been paid after all, a succeeded refund that may have come back, and a chargeback that may have grown.
      */
-    public List<Outflow> awaited() {
+    public List<Outflow> awaitedOutflows() {
         return Stream.concat(
                         outflows.stream()
-                                .filter(outflow -> outflow.isReversedButInDoubt()
+                                .filter(outflow -> outflow.isReversedButContradicted()
                                         || outflow.mayHaveGrown()
                                         || (isBooked(outflow) && outflow.mayHaveComeBack())),
-                        irregular().filter(outflow -> !outflow.isConfirmed()))
+                        nonPlainOutflows().filter(outflow -> !outflow.isConfirmed()))
                 .toList();
     }
 
@@ -574,8 +574,8 @@ public final class PaymentBooks {
     /**
      * How a closed refund's confirmed outflows differ from what we told its caller; null if they agree, or it is open.
      */
-    public @Nullable CaseReason difference(Refund refund) {
-        return new CaseRules(this).difference(refund);
+    public @Nullable CaseReason closedRefundMismatch(Refund refund) {
+        return new CaseRules(this).closedRefundMismatch(refund);
     }
 
     /**
@@ -587,14 +587,14 @@ public final class PaymentBooks {
     }
 
     /** The outflows whose change reopens an accepted case: all that count, except the caller's own untouched sends. */
-    Stream<Outflow> unusual() {
+    Stream<Outflow> outflowsForFingerprint() {
         return outflows.stream()
                 .filter(outflow ->
                         outflow.counts() && (!isPlain(outflow) || isByOperator(outflow) || outflow.watched()));
     }
 
     /** The outflows that lower the balance and are not just our own sends, such as dashboard refunds. */
-    public Stream<Outflow> irregular() {
+    public Stream<Outflow> nonPlainOutflows() {
         return outflows.stream().filter(outflow -> outflow.counts() && !isPlain(outflow));
     }
 
@@ -603,6 +603,6 @@ public final class PaymentBooks {
     }
 
     long sum(Predicate<Outflow> which) {
-        return outflows.stream().filter(which).mapToLong(this::counted).reduce(0, Outflow::plus);
+        return outflows.stream().filter(which).mapToLong(this::countedMinor).reduce(0, Outflow::cappedSum);
     }
 }

@@ -26,19 +26,19 @@ record Payouts(PaymentBooks books) {
     record Payout(Outflow outflow, List<Refund> refunds) {}
 
     /** A payout that is not our own send, and the payouts whose debt it may have paid again; at least one. */
-    record Repeat(Outflow outflow, List<Payout> of) {}
+    record DoublePayment(Outflow outflow, List<Payout> others) {}
 
     /**
      * The possible double payments. Each pair appears once: under the payout that is not our send, or else the one that
      * belongs to no refund, or else the newer one.
      */
-    List<Repeat> repeats(List<Payout> payouts) {
+    List<DoublePayment> findDoublePayments(List<Payout> payouts) {
         List<Payout> ordered = payouts.stream()
                 .sorted(Comparator.comparing((Payout payout) -> !isOurSend(payout))
                         .thenComparing(payout -> payout.refunds().isEmpty())
                         .thenComparingLong(payout -> payout.outflow().id()))
                 .toList();
-        List<Repeat> repeats = new ArrayList<>();
+        List<DoublePayment> repeats = new ArrayList<>();
         for (int i = 0; i < ordered.size(); i++) {
             Payout payout = ordered.get(i);
             // Two sends of ours are two debts, because SendRules has looked for other money before each of them left.
@@ -49,7 +49,7 @@ record Payouts(PaymentBooks books) {
                         .filter(other -> !areTwoDebts(payout, other))
                         .toList();
                 if (!of.isEmpty()) {
-                    repeats.add(new Repeat(payout.outflow(), of));
+                    repeats.add(new DoublePayment(payout.outflow(), of));
                 }
             }
         }
@@ -74,19 +74,19 @@ record Payouts(PaymentBooks books) {
     /** Whether we sent the payout for a refund, with the requested amount, and that refund never ended unpaid. */
     private boolean isOurSend(Payout payout) {
         Outflow outflow = payout.outflow();
-        return books.isBooked(outflow) && refundOf(payout).explains(outflow, books.counted(outflow));
+        return books.isBooked(outflow) && refundOf(payout).explains(outflow, books.countedMinor(outflow));
     }
 
     private Refund refundOf(Payout payout) {
-        return books.refund(Objects.requireNonNull(payout.outflow().pays()));
+        return books.refund(Objects.requireNonNull(payout.outflow().paysRefundId()));
     }
 
     /** Whether two operators have said that this payout's refunds are owed in addition to the other payout. */
     private boolean wasAnsweredBothOwed(Payout payout, Payout other) {
         return isOnlyFor(
                 payout,
-                refund -> books.isAlsoOwed(refund, answer -> answer.knew(other.outflow()))
-                        || isOnlyFor(other, its -> books.isAlsoOwed(refund, answer -> answer.names(its))));
+                refund -> books.isAlsoOwed(refund, answer -> answer.isAboutOutflow(other.outflow()))
+                        || isOnlyFor(other, its -> books.isAlsoOwed(refund, answer -> answer.isAboutRefund(its))));
     }
 
     /**
@@ -95,7 +95,7 @@ record Payouts(PaymentBooks books) {
     private boolean isOnlyFor(Payout payout, Predicate<Refund> test) {
         List<Refund> refunds = isOurSend(payout) ? List.of(refundOf(payout)) : payout.refunds();
         return !refunds.isEmpty()
-                && books.counted(payout.outflow())
+                && books.countedMinor(payout.outflow())
                         <= refunds.stream().mapToLong(Refund::amountMinor).sum()
                 && refunds.stream().allMatch(test);
     }
@@ -105,13 +105,13 @@ record Payouts(PaymentBooks books) {
      */
     private boolean wasKnownToSend(Payout payout, Payout send) {
         Refund sent = refundOf(send);
-        Instant firstAsked = books.firstAsked(sent);
+        Instant firstAsked = books.firstRequestedAt(sent);
         Outflow outflow = payout.outflow();
         // A payout that we heard of late counts as known if the provider dates it earlier, and it would not have
         // stopped our send.
         boolean isKnown = outflow.learntAt().isBefore(firstAsked)
                 || (outflow.predates(firstAsked)
-                        && !books.suspects(sent).ofSend().contains(outflow));
+                        && !books.suspects(sent).outflowsBlockingSend().contains(outflow));
         return isKnown
                 && payout.refunds().stream()
                         .filter(refund -> refund.mayBeRepeatedBy(sent))
@@ -141,13 +141,13 @@ record Payouts(PaymentBooks books) {
                 send.refunds().size() > 1 || books.followsUnpaidRequest(sent) || books.mayReplaceAnother(sent);
         boolean isDeliberate = outflow.kind() == Kind.REFUND
                 ? !mayLookUnpaid && hasOtherAmount(outflow, sent)
-                : outflow.kind() == Kind.TRANSFER && outflow.pays() != null;
+                : outflow.kind() == Kind.TRANSFER && outflow.paysRefundId() != null;
         return isDeliberate && payout.refunds().stream().noneMatch(refund -> refund.mayBeRepeatedBy(sent));
     }
 
     private boolean hasOtherAmount(Outflow outflow, Refund sent) {
         return books.hasKnownAmount(outflow)
-                && books.counted(outflow) != sent.amountMinor()
+                && books.countedMinor(outflow) != sent.amountMinor()
                 && !outflow.mayContain(sent.amountMinor());
     }
 }

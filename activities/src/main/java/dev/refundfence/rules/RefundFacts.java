@@ -43,20 +43,20 @@ public record RefundFacts(
     }
 
     /** Null unless a send of the refund may have been lost. */
-    public @Nullable Doubt doubt() {
+    public @Nullable FailoverDoubt doubt() {
         return trust.doubt();
     }
 
     /** Why and since when the refund's calls do not reach the provider, the current claim included; null if they do. */
-    public @Nullable Wait waiting() {
+    public @Nullable Wait currentWait() {
         return calls.isEmpty()
                 ? waitBefore
-                : Wait.after(waitBefore, calls.getLast(), !openSends().isEmpty());
+                : Wait.afterCall(waitBefore, calls.getLast(), !openSends().isEmpty());
     }
 
     /** The claims of the present wait that did not reach the provider, oldest first. */
     List<Call> stoppedCalls() {
-        Wait wait = waiting();
+        Wait wait = currentWait();
         return calls.stream()
                 .filter(call ->
                         wait != null && call.isUnsent() && !call.claimedAt().isBefore(wait.since()))
@@ -98,7 +98,7 @@ public record RefundFacts(
     }
 
     private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
-        return Stream.concat(sends.map(Call::begun), Stream.ofNullable(doubt()).map(Doubt::until))
+        return Stream.concat(sends.map(Call::begunAt), Stream.ofNullable(doubt()).map(FailoverDoubt::until))
                 .max(Comparator.naturalOrder());
     }
 
@@ -106,7 +106,7 @@ public record RefundFacts(
     public Instant visibleFrom(ProviderContract contract) {
         Instant recorded =
                 lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
-        Doubt doubt = doubt();
+        FailoverDoubt doubt = doubt();
         return doubt == null || recorded.isAfter(doubt.visibleFrom(contract)) ? recorded : doubt.visibleFrom(contract);
     }
 
@@ -130,7 +130,7 @@ public record RefundFacts(
                 .filter(arrived -> calls.stream()
                         .noneMatch(call -> call.kind() == NextAction.RECONCILE
                                 && call.calledAt() != null
-                                && !call.begun().isBefore(arrived)))
+                                && !call.begunAt().isBefore(arrived)))
                 .isPresent();
     }
 
@@ -138,7 +138,7 @@ public record RefundFacts(
     public boolean isAnsweredSince(Instant time) {
         return calls.stream()
                 .filter(call ->
-                        call.kind() == NextAction.RECONCILE && !call.begun().isBefore(time))
+                        call.kind() == NextAction.RECONCILE && !call.begunAt().isBefore(time))
                 .anyMatch(call -> !call.isInconclusive() || Call.NOT_FOUND.equals(call.outcome()));
     }
 
@@ -146,14 +146,14 @@ public record RefundFacts(
     public boolean isFailureReportedAfter(Instant time) {
         return !calls.isEmpty()
                 && calls.getLast().isLookUp(Call.FAILED)
-                && calls.getLast().begun().isAfter(time);
+                && calls.getLast().begunAt().isAfter(time);
     }
 
     /** The start times of the look-ups that began after {@code time} and found nothing, oldest first. */
     List<Instant> notFoundAfter(Instant time) {
         return calls.stream()
                 .filter(call -> call.isLookUp(Call.NOT_FOUND))
-                .map(Call::begun)
+                .map(Call::begunAt)
                 .filter(time::isBefore)
                 .sorted()
                 .toList();
@@ -183,7 +183,7 @@ public record RefundFacts(
      * Whether a send may have moved money. A declined send counts too if the provider stores refusals under the key.
      * See the guards every-send-was-refused and stored-refusal-is-final in docs/reference/fencing-guards.md.
      */
-    public boolean hasSendInDoubt(ProviderContract contract) {
+    public boolean maySendHaveMovedMoney(ProviderContract contract) {
         return !(contract.key().resend().storesRefusals() ? openSends() : undeclinedSends()).isEmpty();
     }
 
@@ -197,13 +197,13 @@ public record RefundFacts(
 
     /** Whether a send at {@code now} could be a second refund, because the key may have expired when it arrives. */
     public boolean isKeyTooOld(ProviderContract contract, Instant now) {
-        return hasSendInDoubt(contract)
+        return maySendHaveMovedMoney(contract)
                 && firstSentAt != null
                 && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
     }
 
     /** The latest consecutive look-ups that returned no refund, oldest first. */
-    public List<Call> trailingInconclusive() {
+    public List<Call> latestInconclusiveLookUps() {
         return latestCallsWhile(call -> call.kind() == NextAction.RECONCILE && call.isInconclusive());
     }
 
@@ -216,7 +216,7 @@ public record RefundFacts(
         return undeclinedSends().stream()
                 .filter(send -> hasDeclinedSend())
                 .findFirst()
-                .map(Call::begun)
+                .map(Call::begunAt)
                 .or(() -> Optional.ofNullable(firstSentAt))
                 .or(() -> calls.stream()
                         .map(Call::claimedAt)
@@ -242,7 +242,7 @@ public record RefundFacts(
     }
 
     private boolean isAfterLoss(Instant time) {
-        Doubt doubt = doubt();
+        FailoverDoubt doubt = doubt();
         return doubt == null || !time.isBefore(doubt.until());
     }
 
@@ -315,7 +315,7 @@ public record RefundFacts(
         }
 
         /** When the call began, or else when it was claimed. */
-        Instant begun() {
+        Instant begunAt() {
             return calledAt == null ? claimedAt : calledAt;
         }
     }

@@ -17,8 +17,8 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Decision.Complete;
 import dev.refundfence.rules.Decision.Fail;
 import dev.refundfence.rules.Decision.Reschedule;
-import dev.refundfence.rules.Decision.Review;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.ManualReview;
+import dev.refundfence.rules.Decision.Explanation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -60,19 +60,19 @@ public final class RefundPolicy {
     public static Decision decide(RefundFacts facts, ProviderOutcome outcome, ProviderContract contract, Instant now) {
         RefundPolicy policy = new RefundPolicy(facts, contract, now);
         Decision decision = policy.decideOn(outcome);
-        return decision instanceof Review review ? policy.afterLastLookUp(review) : decision;
+        return decision instanceof ManualReview review ? policy.afterLastLookUp(review) : decision;
     }
 
     /**
      * After a database failover: whether look-ups have ruled out a lost send, and no cancel or decision can be lost.
      */
     public static boolean endsDoubt(RefundFacts facts, ProviderContract contract) {
-        Doubt doubt = facts.doubt();
-        return doubt != null && !doubt.mayBeUnwanted() && new AbsenceCheck(facts, contract).isConfirmed();
+        FailoverDoubt doubt = facts.doubt();
+        return doubt != null && !doubt.needsOperatorDecision() && new AbsenceCheck(facts, contract).isConfirmed();
     }
 
     /** After a database failover: whether further look-ups could tell nothing more about a send that may be lost. */
-    public static boolean hasAskedEnough(RefundFacts facts, ProviderContract contract) {
+    public static boolean hasExhaustedLookUps(RefundFacts facts, ProviderContract contract) {
         return !contract.lookup().findsWithoutId()
                 || new AbsenceCheck(facts, contract).isConfirmed()
                 || facts.isFailureReportedAfter(facts.visibleFrom(contract));
@@ -90,34 +90,34 @@ public final class RefundPolicy {
             case NotFound notFound -> onNotFound(notFound);
             // Booking the wrong candidate could pay this refund twice or not at all.
             case Ambiguous ambiguous ->
-                contract.goesByDifference()
+                contract.looksUpByDifference()
                         ? review(
                                 ReviewReason.DIFFERENCE_UNCLEAR,
                                 "the payment's total does not tell whether our send was paid")
                         : review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
             // Money moved or will move, but not as requested: an operator must decide what to book.
-            case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as ordered: " + mismatch.what());
+            case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as requested: " + mismatch.what());
         };
     }
 
     private Decision onPending(Pending pending) {
         String text = "pending at the provider: " + pending.reason()
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
-        Why why = new Why(text, pending.providerRefundId());
+        Explanation why = new Explanation(text, pending.providerRefundId());
         // A pending refund has its own time limit. None applies while it waits for a top-up of the merchant's balance,
         // because operators are already shown those refunds.
         if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
-            return new Review(ReviewReason.PENDING_TOO_LONG, why);
+            return new ManualReview(ReviewReason.PENDING_TOO_LONG, why);
         }
         Duration age = Duration.between(facts.underWaySince().orElse(now), now);
-        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pollPendingAfter(age), why);
+        return new Reschedule(NextAction.RECONCILE, contract.timeLimits().pendingPollDelay(age), why);
     }
 
     private Decision onFailed(Failed failed) {
         // With one open send, that send failed. With several, a provider that executes failed refunds again may still
         // pay when another arrives, so wait until none can arrive any more.
         boolean hasOtherSend = facts.openSends().size() > 1 || facts.doubt() != null;
-        if (!hasOtherSend || contract.key().resend().leavesFailedAlone() || isFailureFinal()) {
+        if (!hasOtherSend || contract.key().resend().keepsFailedRefundsFailed() || isFailureFinal()) {
             return onFinalFailure(failed);
         }
         String text = "failed (" + failed.code() + "), but another send may have arrived since";
@@ -170,13 +170,13 @@ public final class RefundPolicy {
         }
         // A provider without keys has declined for an unclear reason. The next claim reads the payment. If that shows a
         // cause, such as a missing capture, it waits and sends again; otherwise the refund goes to review.
-        if (contract.goesByDifference()
+        if (contract.looksUpByDifference()
                 && reason == ReviewReason.REFUSAL_UNCLEAR
                 && facts.action() == NextAction.SEND) {
             return new Reschedule(
                     NextAction.SEND,
                     contract.lookup().visibilityDelay(),
-                    Why.because(text + "; the payment is read again"));
+                    Explanation.because(text + "; the payment is read again"));
         }
         // The provider replayed its old refusal without evaluating the request, and the cause may have ended since. The
         // next claim replaces the key (KeyRenewal). This applies only to a resend: the first send under a key cannot
@@ -187,8 +187,8 @@ public final class RefundPolicy {
                 && !hasExpired(contract.timeLimits().pendingFor(), facts.underWaySince())) {
             return new Reschedule(
                     NextAction.SEND,
-                    Backoff.after(facts.openSends().size() - 1),
-                    Why.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
+                    Backoff.afterTries(facts.openSends().size() - 1),
+                    Explanation.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
         }
         return review(reason, text + "; our request paid nothing");
     }
@@ -198,18 +198,18 @@ public final class RefundPolicy {
      * or a review in that case; null if the outcome can be trusted.
      */
     private @Nullable Decision decideAfterLostCommits(String text) {
-        Doubt doubt = facts.doubt();
+        FailoverDoubt doubt = facts.doubt();
         if (doubt == null || endsDoubt(facts, contract)) {
             return null;
         }
-        if (hasAskedEnough(facts, contract)) {
+        if (hasExhaustedLookUps(facts, contract)) {
             return review(
                     ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
         }
         String why = text + "; a send that the database has lost may not show yet";
         // The combined outcome may be an old decline while every look-up fails, so time the failing look-ups
         // themselves.
-        Optional<Instant> askingSince = facts.trailingInconclusive().stream()
+        Optional<Instant> askingSince = facts.latestInconclusiveLookUps().stream()
                 .map(RefundFacts.Call::claimedAt)
                 .filter(doubt.visibleFrom(contract)::isBefore)
                 .findFirst();
@@ -245,23 +245,23 @@ public final class RefundPolicy {
     }
 
     private Decision onNotSent(NotSent notSent) {
-        Why why = Why.because("not sent: " + notSent.why());
+        Explanation why = Explanation.because("not sent: " + notSent.why());
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
         boolean mayHavePaid = !facts.undeclinedSends().isEmpty();
         return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retry(notSent, why);
-            case REVIEW -> new Review(consequence.review(), why);
-            case REVIEW_UNLESS_IN_DOUBT -> mayHavePaid ? retry(notSent, why) : new Review(consequence.review(), why);
+            case REVIEW -> new ManualReview(consequence.review(), why);
+            case REVIEW_UNLESS_SENT -> mayHavePaid ? retry(notSent, why) : new ManualReview(consequence.review(), why);
             case FAIL ->
                 mayHavePaid ? retry(notSent, why) : new Fail(notSent.reason().word());
         };
     }
 
-    private Decision retry(NotSent notSent, Why why) {
+    private Decision retry(NotSent notSent, Explanation why) {
         StopReason reason = notSent.reason();
-        Wait before = facts.waiting();
-        Wait wait = before == null ? new Wait(reason, now) : before.after(reason, now);
+        Wait before = facts.currentWait();
+        Wait wait = before == null ? new Wait(reason, now) : before.afterCall(reason, now);
         // Example: a refund waits for a capture, and at the limit the provider is unreachable. The capture may have
         // come meanwhile, so the outage gets its own time for retries.
         Duration grace =
@@ -274,11 +274,11 @@ public final class RefundPolicy {
         Duration pause = switch (reason) {
             // No backoff is needed: the next claim is itself held or refused for as long as one of these causes lasts.
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
-            case DAILY_BATCH -> contract.account().waitForBatch(now, contract.longestCall());
+            case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCall());
             case NOT_CAPTURED, OTHER_REFUND_PENDING ->
-                Backoff.shorter(timeLeft(wait), contract.timeLimits().pollAfter(Math.max(0, tries - 1)));
+                Backoff.shorter(timeLeft(wait), contract.timeLimits().pollDelay(Math.max(0, tries - 1)));
             case TOTAL_DIFFERS -> backoff(tries);
-            default -> Backoff.atLeastAsAsked(Backoff.after(tries), notSent);
+            default -> Backoff.atLeastRetryAfter(Backoff.afterTries(tries), notSent);
         };
         return new Reschedule(actionToRetry(), Backoff.longer(Backoff.FIRST, pause), why);
     }
@@ -314,8 +314,8 @@ public final class RefundPolicy {
     }
 
     // The current call was not made. But if an earlier send may have been executed, the review must say so.
-    private Decision giveUp(Wait wait, Why why) {
-        return new Review(
+    private Decision giveUp(Wait wait, Explanation why) {
+        return new ManualReview(
                 facts.undeclinedSends().isEmpty()
                         ? SendRules.consequence(wait.cause()).review()
                         : ReviewReason.OUTCOME_UNKNOWN,
@@ -393,7 +393,7 @@ public final class RefundPolicy {
      * Puts a review off until an unanswered send can no longer arrive, and has been looked up once more. Operators
      * could not end the refund any earlier, and that look-up books the refund if the send has arrived after all.
      */
-    private Decision afterLastLookUp(Review review) {
+    private Decision afterLastLookUp(ManualReview review) {
         Duration wait = untilLastLookUp();
         // One try is enough, so that a look-up which is stopped again and again cannot put the review off for ever.
         boolean hasTried = facts.action() == NextAction.RECONCILE
@@ -420,13 +420,13 @@ public final class RefundPolicy {
         String text = "no send can have reached the provider";
         // A claim that never reaches its call is taken over, looked up and sent again. If that repeats, it needs
         // backoff and a time limit, or it would loop unnoticed.
-        Wait waiting = facts.waiting();
+        Wait waiting = facts.currentWait();
         if (waiting != null && stopsAfterLimit(waiting) > 0) {
-            return giveUp(waiting, Why.because(text + "; retried until the time limit"));
+            return giveUp(waiting, Explanation.because(text + "; retried until the time limit"));
         }
         int repeats = facts.stoppedCalls().size() - 1;
-        Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.after(repeats);
-        return new Reschedule(NextAction.SEND, wait, Why.because(text));
+        Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.afterTries(repeats);
+        return new Reschedule(NextAction.SEND, wait, Explanation.because(text));
     }
 
     /** Sends again under the same key, because the first send is confirmed absent or cannot be looked up. */
@@ -441,10 +441,10 @@ public final class RefundPolicy {
         }
         // The first resend replaces a lost request. Later ones wait longer, because the provider may replay the same
         // reply.
-        Duration wait = facts.undeclinedSends().size() == 1 ? Backoff.FIRST : Backoff.asLongAgain(sinceFirstSend());
+        Duration wait = facts.undeclinedSends().size() == 1 ? Backoff.FIRST : Backoff.equalToElapsed(sinceFirstSend());
         // If the key would be too old by the time of the resend, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
-                ? new Reschedule(NextAction.SEND, wait, Why.because(text + "; the same key may be sent again"))
+                ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))
                 : review(ReviewReason.NO_RESEND_GUARANTEE, text);
     }
 
@@ -510,22 +510,22 @@ public final class RefundPolicy {
     }
 
     private Duration lookUpBackoff() {
-        return backoff(facts.trailingInconclusive().size());
+        return backoff(facts.latestInconclusiveLookUps().size());
     }
 
     private Duration backoff(int tries) {
-        Duration usual = Backoff.after(tries);
+        Duration usual = Backoff.afterTries(tries);
         // Providers without keys lock out an account that calls too often, so they are polled more slowly.
-        return contract.goesByDifference()
-                ? Backoff.longer(usual, contract.timeLimits().pollAfter(Math.max(0, tries - 1)))
+        return contract.looksUpByDifference()
+                ? Backoff.longer(usual, contract.timeLimits().pollDelay(Math.max(0, tries - 1)))
                 : usual;
     }
 
     private static Decision reconcile(Duration wait, String text) {
-        return new Reschedule(NextAction.RECONCILE, wait, Why.because(text));
+        return new Reschedule(NextAction.RECONCILE, wait, Explanation.because(text));
     }
 
     private static Decision review(ReviewReason reason, String text) {
-        return new Review(reason, Why.because(text));
+        return new ManualReview(reason, Explanation.because(text));
     }
 }

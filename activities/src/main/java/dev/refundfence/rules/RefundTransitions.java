@@ -27,49 +27,49 @@ public final class RefundTransitions {
      */
     public record Row(
             @Nullable RefundState from,
-            Cause cause,
+            TransitionCause cause,
             RefundState to,
             @Nullable String event) {}
 
     private static final String PAID_ANOTHER_WAY = "refund.paid_another_way";
 
     private static final List<Row> ROWS = List.of(
-            new Row(null, Cause.ACCEPTED, READY, "refund.accepted"),
-            new Row(null, Cause.REFUSED, FAILED, "refund.failed"),
-            new Row(null, Cause.DECLARED, SUCCEEDED, null),
-            new Row(READY, Cause.CLAIMED, RUNNING, null),
-            new Row(RUNNING, Cause.TAKEN_OVER, RUNNING, null),
-            new Row(RUNNING, Cause.COMPLETED, SUCCEEDED, "refund.succeeded"),
-            new Row(RUNNING, Cause.RESCHEDULED, READY, null),
-            new Row(RUNNING, Cause.FAILED, FAILED, "refund.failed"),
-            new Row(RUNNING, Cause.REVIEW, MANUAL_REVIEW, "refund.manual_review"),
-            new Row(READY, Cause.CANCELLED, CANCELLED, "refund.cancelled"),
-            new Row(MANUAL_REVIEW, Cause.CANCELLED, CANCELLED, "refund.cancelled"),
-            new Row(MANUAL_REVIEW, Cause.REOPENED, READY, null),
-            new Row(MANUAL_REVIEW, Cause.LOOK_UP_AGAIN, READY, null),
-            new Row(MANUAL_REVIEW, Cause.SEND_AGAIN, READY, null),
-            new Row(MANUAL_REVIEW, Cause.BOTH_OWED, READY, null),
-            new Row(MANUAL_REVIEW, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
-            new Row(MANUAL_REVIEW, Cause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
-            new Row(MANUAL_REVIEW, Cause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY),
-            new Row(MANUAL_REVIEW, Cause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
-            new Row(SUCCEEDED, Cause.RETURNED, RETURNED, "refund.returned"),
+            new Row(null, TransitionCause.ACCEPTED, READY, "refund.accepted"),
+            new Row(null, TransitionCause.REFUSED, FAILED, "refund.failed"),
+            new Row(null, TransitionCause.DECLARED, SUCCEEDED, null),
+            new Row(READY, TransitionCause.CLAIMED, RUNNING, null),
+            new Row(RUNNING, TransitionCause.TAKEN_OVER, RUNNING, null),
+            new Row(RUNNING, TransitionCause.COMPLETED, SUCCEEDED, "refund.succeeded"),
+            new Row(RUNNING, TransitionCause.RESCHEDULED, READY, null),
+            new Row(RUNNING, TransitionCause.FAILED, FAILED, "refund.failed"),
+            new Row(RUNNING, TransitionCause.REVIEW, MANUAL_REVIEW, "refund.manual_review"),
+            new Row(READY, TransitionCause.CANCELLED, CANCELLED, "refund.cancelled"),
+            new Row(MANUAL_REVIEW, TransitionCause.CANCELLED, CANCELLED, "refund.cancelled"),
+            new Row(MANUAL_REVIEW, TransitionCause.REOPENED, READY, null),
+            new Row(MANUAL_REVIEW, TransitionCause.LOOK_UP_AGAIN, READY, null),
+            new Row(MANUAL_REVIEW, TransitionCause.SEND_AGAIN, READY, null),
+            new Row(MANUAL_REVIEW, TransitionCause.BOTH_OWED, READY, null),
+            new Row(MANUAL_REVIEW, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
+            new Row(MANUAL_REVIEW, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
+            new Row(MANUAL_REVIEW, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY),
+            new Row(MANUAL_REVIEW, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
+            new Row(SUCCEEDED, TransitionCause.RETURNED, RETURNED, "refund.returned"),
             // Operators correct a closed refund whose money differs from what its caller was told. The caller gets a
             // new event.
-            new Row(SUCCEEDED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
-            new Row(FAILED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
-            new Row(RETURNED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
-            new Row(CANCELLED, Cause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
-            new Row(SUCCEEDED, Cause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
-            new Row(FAILED, Cause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
-            new Row(RETURNED, Cause.CONFIRM_NOTHING_MOVED, RETURNED, "refund.returned"),
-            new Row(SUCCEEDED, Cause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY),
-            new Row(FAILED, Cause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY),
-            new Row(RETURNED, Cause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY),
-            new Row(FAILED, Cause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
-            new Row(RETURNED, Cause.ALREADY_PAID, RETURNED, PAID_ANOTHER_WAY));
+            new Row(SUCCEEDED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
+            new Row(FAILED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
+            new Row(RETURNED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
+            new Row(CANCELLED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
+            new Row(SUCCEEDED, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
+            new Row(FAILED, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
+            new Row(RETURNED, TransitionCause.CONFIRM_NOTHING_MOVED, RETURNED, "refund.returned"),
+            new Row(SUCCEEDED, TransitionCause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY),
+            new Row(FAILED, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY),
+            new Row(RETURNED, TransitionCause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY),
+            new Row(FAILED, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY),
+            new Row(RETURNED, TransitionCause.ALREADY_PAID, RETURNED, PAID_ANOTHER_WAY));
 
-    private record Key(@Nullable RefundState from, Cause cause) {}
+    private record Key(@Nullable RefundState from, TransitionCause cause) {}
 
     // The collector refuses two rows for the same state and cause.
     private static final Map<Key, Row> TABLE =
@@ -83,7 +83,7 @@ public final class RefundTransitions {
     }
 
     /** The row for that state and cause. Throws {@link IllegalStateException} if there is none, which is a bug in the calling code. */
-    public static Row of(@Nullable RefundState from, Cause cause) {
+    public static Row require(@Nullable RefundState from, TransitionCause cause) {
         Row row = TABLE.get(new Key(from, cause));
         if (row == null) {
             throw new IllegalStateException(

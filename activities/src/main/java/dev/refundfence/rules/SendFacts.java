@@ -38,7 +38,7 @@ public record SendFacts(
      * The refund that is to be sent or looked up.
      *
      * @param lacksApproval whether it needs an approval and has none
-     * @param neededAPerson whether it needed an approval, has been in review, or was in doubt after a failover
+     * @param neededOperator whether it needed an approval, has been in review, or was in doubt after a failover
      * @param overruled the reasons for which it was in review, and despite which operators have had it sent
      * @param justDeclined whether its last send was declined for an unclear reason, and nothing has explained that
      *     since
@@ -48,7 +48,7 @@ public record SendFacts(
             RefundFacts history,
             boolean lacksApproval,
             boolean cancelRequested,
-            boolean neededAPerson,
+            boolean neededOperator,
             Set<StopReason> overruled,
             boolean justDeclined) {
 
@@ -60,14 +60,14 @@ public record SendFacts(
     /**
      * The refund's payment.
      *
-     * @param unplaced whether the provider has reported refunds without naming their payment, which may be this one
-     * @param read what the provider has just shown; {@link PaymentRead#NONE} if it was not asked, or the payment has
+     * @param refundWithoutPayment whether the provider has reported refunds without naming their payment, which may be this one
+     * @param read what the provider has just shown; {@link PaymentRead#NOT_READ} if it was not asked, or the payment has
      *     changed since
      */
-    public record Payment(PaymentBooks books, boolean disputed, Unplaced unplaced, PaymentRead read) {}
+    public record Payment(PaymentBooks books, boolean disputed, RefundWithoutPayment refundWithoutPayment, PaymentRead read) {}
 
     /** Whether the provider has reported a refund without naming its payment, so that it may be of this payment. */
-    public enum Unplaced {
+    public enum RefundWithoutPayment {
         NONE,
         /** There is such a refund, and a read of this payment would list it if it belongs here. */
         LISTED,

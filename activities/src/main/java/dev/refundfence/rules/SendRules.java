@@ -35,8 +35,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.NoAnswer;
-import dev.refundfence.provider.PaymentRead.Refunds;
-import dev.refundfence.provider.PaymentRead.Shown;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.PaymentRead.Described;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
@@ -179,7 +179,7 @@ public final class SendRules {
             case REQUEST_ALTERED -> Effect.REVIEW.then(ReviewReason.REQUEST_ALTERED);
             // Not FAIL: with a wrong API key the provider finds no payment at all, and every refund would fail.
             case PAYMENT_NOT_FOUND -> Effect.REVIEW.then(ReviewReason.REFUSED_FOR_NOW);
-            case EXCEEDS_REFUNDABLE -> Effect.REVIEW_UNLESS_IN_DOUBT.then(ReviewReason.EXCEEDS_REFUNDABLE);
+            case EXCEEDS_REFUNDABLE -> Effect.REVIEW_UNLESS_SENT.then(ReviewReason.EXCEEDS_REFUNDABLE);
 
             case DISPUTE_LOST -> Effect.FAIL.then(ReviewReason.PAYMENT_DISPUTED);
             case BATCH_CANCELLED -> Effect.FAIL.then(ReviewReason.REFUSED_FOR_NOW);
@@ -201,12 +201,12 @@ public final class SendRules {
         /** Go to manual review now. */
         REVIEW,
         /** Go to manual review now, but retry instead if an earlier send may have been executed. */
-        REVIEW_UNLESS_IN_DOUBT,
+        REVIEW_UNLESS_SENT,
         /** Fail the refund, but retry while an earlier send may have been executed. */
         FAIL;
 
         /** Whether the cause may go away by itself. */
-        public boolean passes() {
+        public boolean isTemporary() {
             return this == RETRY || this == WAIT;
         }
 
@@ -230,7 +230,7 @@ public final class SendRules {
     }
 
     /** Why the call may not begin; null if it may. */
-    public static @Nullable Refused stop(SendFacts facts) {
+    public static @Nullable Refused findStop(SendFacts facts) {
         SendRules rules = new SendRules(facts);
         return TABLE.stream()
                 .map(row -> row.stop(rules))
@@ -254,7 +254,7 @@ public final class SendRules {
      * approval or a dispute can take weeks, so neither holds a refund whose send may have reached the provider: its
      * time limits must keep running.
      */
-    public static @Nullable Hold hold(
+    public static @Nullable HoldReason findHold(
             PaymentBooks books, long refundId, RefundFacts history, boolean lacksApproval, boolean disputed) {
         PaymentBooks.Refund refund = books.refund(refundId);
         if (history.doubt() != null) {
@@ -263,9 +263,9 @@ public final class SendRules {
         if ((lacksApproval || disputed)
                 && history.openSends().isEmpty()
                 && !books.suspects(refund).hasLostDispute()) {
-            return lacksApproval ? Hold.APPROVAL : Hold.DISPUTED;
+            return lacksApproval ? HoldReason.APPROVAL : HoldReason.DISPUTED;
         }
-        return books.isTurnTakenFrom(refund) ? Hold.TURN : null;
+        return books.isTurnTakenFrom(refund) ? HoldReason.TURN : null;
     }
 
     /**
@@ -275,7 +275,7 @@ public final class SendRules {
      * @param waited the time since the refund was accepted, or its batch was uploaded
      */
     public static int expectedRequests(ProviderContract contract, boolean hasEarlierRefunds, Duration waited) {
-        if (contract.terms().readsPayment()) {
+        if (contract.capabilities().readsPayment()) {
             return hasEarlierRefunds ? REQUESTS_AFTER_EARLIER_REFUNDS : contract.requestsPerSend();
         }
         return contract.showsOutflows() && waited.compareTo(LONG_WAIT) > 0 ? REQUESTS_AFTER_A_LONG_WAIT : 1;
@@ -299,7 +299,7 @@ public final class SendRules {
     private @Nullable String dailyBatch() {
         return contract()
                         .account()
-                        .waitForBatch(facts.now(), contract().longestCall())
+                        .timeUntilBatchEnds(facts.now(), contract().longestCall())
                         .isPositive()
                 ? "the provider's daily batch runs " + contract().account().noSends()
                 : null;
@@ -315,7 +315,7 @@ public final class SendRules {
     }
 
     private boolean isDatabaseInDoubt() {
-        return trust.check() != DatabaseTrust.Check.PASSED;
+        return trust.check() != DatabaseTrust.LossCheck.PASSED;
     }
 
     // A failover can lose a declared key together with the webhooks. For example, a shop declares an old refund of
@@ -332,12 +332,12 @@ public final class SendRules {
     // Wait until a lost send can no longer arrive. Otherwise our new send could be declined and fail the refund, and
     // the lost send be carried out afterwards.
     private boolean mayLostSendArrive() {
-        Doubt doubt = trust.doubt();
+        FailoverDoubt doubt = trust.doubt();
         return doubt != null && facts.now().isBefore(doubt.visibleFrom(contract()));
     }
 
     private @Nullable String undecidableLoss() {
-        Instant repeatsSince = trust.repeatsSince();
+        Instant repeatsSince = trust.lostRequestsSince();
         // If other money stops this send anyway, its own review follows. Skip this one, so that operators decide once.
         if (repeatsSince != null && !isOverruled(LOST_COMMITS) && suspect() == null) {
             PaymentBooks.Refund other = books.suspects(refund).replacementSince(repeatsSince);
@@ -348,7 +348,7 @@ public final class SendRules {
         if (trust.mayLostKeyHaveExpired(contract(), facts.now())) {
             return "the key of a lost send may have expired";
         }
-        Doubt doubt = trust.doubt();
+        FailoverDoubt doubt = trust.doubt();
         if (doubt == null) {
             return null;
         }
@@ -376,7 +376,7 @@ public final class SendRules {
     }
 
     private boolean listsThisRefund() {
-        return read().refunds() == Refunds.INCLUDE_THIS_ONE;
+        return read().coverage() == RefundCoverage.CONTAINS_THIS_REFUND;
     }
 
     // A lost dispute stops the refund even if the rest of the payment would cover it, because a customer who waits for
@@ -394,24 +394,24 @@ public final class SendRules {
     }
 
     private boolean hasOwnTransfer() {
-        return books.awaited().stream()
-                .anyMatch(other -> other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.pays(), refund.id()));
+        return books.awaitedOutflows().stream()
+                .anyMatch(other -> other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
     }
 
     // An unconfirmed report may be false, or about one of our own refunds. So wait for its look-up before a review.
     private @Nullable String awaitedOutflow() {
-        List<Outflow> awaited = books.awaited();
+        List<Outflow> awaited = books.awaitedOutflows();
         return awaited.isEmpty()
                 ? null
                 : awaited.getLast().describe() + " was reported for this payment, and is not confirmed yet";
     }
 
     private boolean awaitsRead() {
-        return books.read() != PaymentBooks.Read.NOT_NEEDED;
+        return books.readState() != PaymentBooks.ReadState.NOT_NEEDED;
     }
 
     private boolean awaitsUnmatched() {
-        return facts.payment().unplaced() == SendFacts.Unplaced.AWAITED;
+        return facts.payment().refundWithoutPayment() == SendFacts.RefundWithoutPayment.AWAITED;
     }
 
     private boolean mayOtherSendArrive() {
@@ -429,8 +429,8 @@ public final class SendRules {
     private @Nullable String suspect() {
         Suspects suspects = books.suspects(refund);
         return Stream.concat(
-                        suspects.ofSend().reversed().stream().map(Outflow::describe),
-                        suspects.overlooked().reversed().stream().map(other -> "refund " + other.operationKey()))
+                        suspects.outflowsBlockingSend().reversed().stream().map(Outflow::describe),
+                        suspects.refundsBlockingSend().reversed().stream().map(other -> "refund " + other.operationKey()))
                 .findFirst()
                 .map(suspect -> suspect + " may have paid the same debt")
                 .orElse(null);
@@ -450,7 +450,7 @@ public final class SendRules {
     }
 
     private @Nullable Refused unansweredRead() {
-        return facts.payment().read() instanceof NoAnswer none && !none.equals(PaymentRead.NONE)
+        return facts.payment().read() instanceof NoAnswer none && !none.equals(PaymentRead.NOT_READ)
                 ? new Refused(none.notSent().reason(), none.notSent().why())
                 : null;
     }
@@ -471,12 +471,12 @@ public final class SendRules {
     // settings can say who bears such a refund.
     private @Nullable String unsupported() {
         return read().split() != PaymentRead.Split.NONE || !isOverruled(PAYMENT_UNSUPPORTED)
-                ? read().unsupported()
+                ? read().unsupportedReason()
                 : null;
     }
 
     private boolean isListTooShort() {
-        return read().total() == null && read().refunds() == Refunds.UNEXPLAINED && !isOverruled(REFUNDS_UNEXPLAINED);
+        return read().total() == null && read().coverage() == RefundCoverage.UNEXPLAINED && !isOverruled(REFUNDS_UNEXPLAINED);
     }
 
     private @Nullable String capturedMore() {
@@ -499,7 +499,7 @@ public final class SendRules {
 
     private @Nullable String otherTotal() {
         String currency = books.captured().currency();
-        long booked = DifferenceRules.booked(books);
+        long booked = DifferenceRules.expectedTotal(books);
         return readTotal().minor() == booked
                 ? null
                 : "the provider shows " + new Money(readTotal().minor(), currency) + " as refunded, and our records "
@@ -521,22 +521,22 @@ public final class SendRules {
 
     private boolean isClaimTooOld() {
         Duration forTheRead =
-                facts.payment().read() instanceof Shown ? contract().exchangeTimeout(1) : Duration.ZERO;
+                facts.payment().read() instanceof Described ? contract().exchangeTimeout(1) : Duration.ZERO;
         return facts.now().isAfter(facts.claim().beginBy().plus(forTheRead));
     }
 
     // If the contract does not require a read before each send, read only if somebody may have paid by hand.
     private boolean lacksRead() {
-        return facts.payment().read().equals(PaymentRead.NONE)
-                && (contract().terms().readsPayment() || (contract().showsOutflows() && mayBePaidByHand()));
+        return facts.payment().read().equals(PaymentRead.NOT_READ)
+                && (contract().capabilities().readsPayment() || (contract().showsOutflows() && mayBePaidByHand()));
     }
 
     private boolean mayBePaidByHand() {
         return !books.isPlain()
-                || books.hasHadTrouble()
-                || facts.refund().neededAPerson()
-                || facts.payment().unplaced() != SendFacts.Unplaced.NONE
-                || facts.now().isAfter(refund.askedAt().plus(LONG_WAIT));
+                || books.hasUnpaidOrOutsideMoney()
+                || facts.refund().neededOperator()
+                || facts.payment().refundWithoutPayment() != SendFacts.RefundWithoutPayment.NONE
+                || facts.now().isAfter(refund.requestedAt().plus(LONG_WAIT));
     }
 
     private boolean isOverruled(StopReason reason) {
@@ -556,8 +556,8 @@ public final class SendRules {
         return Objects.requireNonNull(facts.contract(), "an earlier row stops the call");
     }
 
-    private Shown read() {
-        return (Shown) facts.payment().read();
+    private Described read() {
+        return (Described) facts.payment().read();
     }
 
     private RefundedTotal readTotal() {
@@ -595,7 +595,7 @@ public final class SendRules {
 
     /** A row that applies only after the payment has been read at its provider. */
     private static Row shown(StopReason reason, Note note) {
-        return row(rules -> rules.facts.payment().read() instanceof Shown, reason, note);
+        return row(rules -> rules.facts.payment().read() instanceof Described, reason, note);
     }
 
     private static Row shown(StopReason reason, Predicate<SendRules> applies, String note) {

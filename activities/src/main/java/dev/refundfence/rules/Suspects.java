@@ -15,42 +15,42 @@ import org.jspecify.annotations.Nullable;
 public record Suspects(PaymentBooks books, Refund refund) {
 
     /** The outflows that may have paid this refund's debt, so that a person must look before it is sent. */
-    public List<Outflow> ofSend() {
+    public List<Outflow> outflowsBlockingSend() {
         // After a refund has ended unpaid, this one may be the caller's second request, for any amount.
         boolean mayBeRepeated = books.refunds().stream().anyMatch(Refund::endedUnpaid);
         // Compare dates with the first request for this debt, which may be an earlier one that was refused or unpaid.
-        Instant firstAsked = books.firstAsked(refund);
+        Instant firstAsked = books.firstRequestedAt(refund);
         // A dispute is a suspect whatever its amount, because the bank may convert the amount or take back only a part.
-        return ofTransfer().stream()
+        return outflowsBlockingTransfer().stream()
                 // Ignore this refund's own dismissed outflow. While it may have been paid, a resend keeps the same key,
                 // so the provider would not pay again.
-                .filter(outflow -> outflow.counts() || !Objects.equals(outflow.pays(), refund.id()))
+                .filter(outflow -> outflow.counts() || !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .filter(outflow -> !isSendOfSameBatch(outflow))
                 .filter(outflow -> mayBeRepeated
                         || outflow.kind() == Outflow.Kind.DISPUTE
                         || (books.isBooked(outflow) && outflow.isPending())
-                        || books.counted(outflow) == refund.amountMinor()
+                        || books.countedMinor(outflow) == refund.amountMinor()
                         || outflow.mayContain(refund.amountMinor())
-                        || books.paying(refund).stream().anyMatch(own -> books.counted(own) == books.counted(outflow))
+                        || books.outflowsOf(refund).stream().anyMatch(own -> books.countedMinor(own) == books.countedMinor(outflow))
                         || !outflow.predates(firstAsked))
                 .toList();
     }
 
     private boolean isSendOfSameBatch(Outflow outflow) {
-        Refund other = outflow.pays() == null ? null : books.find(outflow.pays());
+        Refund other = outflow.paysRefundId() == null ? null : books.find(outflow.paysRefundId());
         return other != null
                 && other.id() != refund.id()
                 && refund.isOfSameBatchAs(other)
                 && outflow.counts()
-                && other.explains(outflow, books.counted(outflow))
-                && books.paying(other).size() == 1;
+                && other.explains(outflow, books.countedMinor(outflow))
+                && books.outflowsOf(other).size() == 1;
     }
 
     /** The outflows that may have paid this refund's debt, so that a person must look before it is paid by transfer. */
-    public List<Outflow> ofTransfer() {
+    public List<Outflow> outflowsBlockingTransfer() {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedAgainstProof);
         return Stream.concat(
-                        dismissed, books.irregular().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
+                        dismissed, books.nonPlainOutflows().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
                 .filter(outflow -> !isAlsoOwed(outflow))
                 .toList();
     }
@@ -61,8 +61,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
     boolean mayRepeatHistoryWithoutKey() {
         return books.outflows().stream()
                 .anyMatch(outflow -> outflow.isHistory()
-                        && outflow.pays() == null
-                        && books.counted(outflow) == refund.amountMinor());
+                        && outflow.paysRefundId() == null
+                        && books.countedMinor(outflow) == refund.amountMinor());
     }
 
     /** Whether a dispute was lost after the refund was accepted. */
@@ -75,24 +75,24 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     /** The outflows that operators have dismissed, although the provider last showed them as paid or pending. */
-    public List<Outflow> dismissed() {
-        return ofTransfer().stream().filter(Outflow::isDismissedAgainstProof).toList();
+    public List<Outflow> dismissedOutflows() {
+        return outflowsBlockingTransfer().stream().filter(Outflow::isDismissedAgainstProof).toList();
     }
 
     /** The other open or paid refunds that may be for the same debt: later ones, and any if either is an operator's. */
-    public List<Refund> laterRefunds() {
+    public List<Refund> possibleDuplicates() {
         return books.refunds().stream()
                 .filter(refund::mayBeRepeatedBy)
-                .filter(other -> !other.state().isClosed() || other.isToldPaid())
+                .filter(other -> !other.state().isClosed() || other.isReportedAsPaid())
                 .filter(other -> !isAlsoOwed(other))
                 .toList();
     }
 
     /** The confirmed outflows that operators may name when they decide that this refund was already paid. */
-    public List<Outflow> mayHavePaid() {
+    public List<Outflow> candidatePayouts() {
         return Stream.concat(
-                        ofTransfer().stream(), laterRefunds().stream().flatMap(later -> books.paying(later).stream()))
-                .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.pays(), refund.id()))
+                        outflowsBlockingTransfer().stream(), possibleDuplicates().stream().flatMap(later -> books.outflowsOf(later).stream()))
+                .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .distinct()
                 .toList();
     }
@@ -107,16 +107,16 @@ public record Suspects(PaymentBooks books, Refund refund) {
                 .filter(other -> !other.state().isClosed())
                 .filter(other -> other.id() != refund.id()
                         && books.mayReplaceAnother(other)
-                        && books.paying(other).isEmpty())
+                        && books.outflowsOf(other).isEmpty())
                 .filter(other -> other.id() < refund.id() || !books.mayReplaceAnother(refund))
                 .filter(other -> !refund.isOfSameBatchAs(other))
                 .filter(other -> !isAlsoOwed(other))
                 .toList();
     }
 
-    /** Those of {@link #laterRefunds} that stop this send, because its requester or approver may not know of them. */
-    public List<Refund> overlooked() {
-        return laterRefunds().stream()
+    /** Those of {@link #possibleDuplicates} that stop this send, because its requester or approver may not know of them. */
+    public List<Refund> refundsBlockingSend() {
+        return possibleDuplicates().stream()
                 .filter(other -> !refund.isOfSameBatchAs(other) && stopsSend(other))
                 .toList();
     }
@@ -140,20 +140,20 @@ public record Suspects(PaymentBooks books, Refund refund) {
                         .filter(other ->
                                 other.id() != refund.id() && !other.acceptedAt().isBefore(since))
                         .filter(other -> mayReplaceLostRefusal(other) && !isAlsoOwed(other))
-                        .filter(other -> books.paying(other).stream().noneMatch(this::isAlsoOwed))
+                        .filter(other -> books.outflowsOf(other).stream().noneMatch(this::isAlsoOwed))
                         .findFirst()
                         .orElse(null);
     }
 
     private boolean mayReplaceLostRefusal(Refund other) {
-        boolean isPaid = other.isToldPaid() || !books.paying(other).isEmpty();
+        boolean isPaid = other.isReportedAsPaid() || !books.outflowsOf(other).isEmpty();
         boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
         return other.amountMinor() == refund.amountMinor() ? isPaid || goesFirst : isPaid && !other.sent();
     }
 
     private boolean stopsSend(Refund other) {
         boolean mayBePaid =
-                other.sent() || other.isToldPaid() || !books.paying(other).isEmpty();
+                other.sent() || other.isReportedAsPaid() || !books.outflowsOf(other).isEmpty();
         if (!refund.byOperator()) {
             // This is the caller's refund. An operator's refund stops it if that is newer, has the same amount, or had
             // not succeeded when the caller asked, so that the caller cannot have known of it.
@@ -161,14 +161,14 @@ public record Suspects(PaymentBooks books, Refund refund) {
                     && mayBePaid
                     && (other.id() > refund.id() || other.amountMinor() == refund.amountMinor() || wasUnderWay(other));
         }
-        Long shown = refund.newestShown();
+        Long shown = refund.newestIdShownToApprover();
         // A batch's line gets its id only after the approval. So a refund that the approver was not shown can have a
         // lower id than the line.
         boolean cameAfterCheck = refund.batch() != null && shown != null && shown < other.id();
         if (other.id() < refund.id() && !cameAfterCheck) {
             return mayBePaid
                     && !books.mayReplaceAnother(other)
-                    && (refund.newestShown() == null || books.followsUnpaidRequest(other));
+                    && (refund.newestIdShownToApprover() == null || books.followsUnpaidRequest(other));
         }
         // This is an operator's refund, and its approver was not shown the other one. The other stops it even while
         // unsent, because both sends could begin at once. The exception is an unsent refund that gives way: another
@@ -180,14 +180,14 @@ public record Suspects(PaymentBooks books, Refund refund) {
     /** Whether the other refund is open, or succeeded only after this refund's debt may first have been requested. */
     private boolean wasUnderWay(Refund other) {
         PaymentBooks.Booking booking = other.booking();
-        return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstAsked(refund)));
+        return !other.state().isClosed() || (booking != null && booking.at().isAfter(books.firstRequestedAt(refund)));
     }
 
     private boolean isAlsoOwed(Outflow outflow) {
-        return books.isAlsoOwed(refund, answer -> answer.knew(outflow));
+        return books.isAlsoOwed(refund, answer -> answer.isAboutOutflow(outflow));
     }
 
     private boolean isAlsoOwed(Refund other) {
-        return books.isAlsoOwed(refund, answer -> answer.names(other));
+        return books.isAlsoOwed(refund, answer -> answer.isAboutRefund(other));
     }
 }

@@ -25,7 +25,7 @@ public record TokenBucket(double perSecond, double permits) {
     private static final double MICROS_PER_SECOND = 1e6;
 
     /** The bucket whose requests so far are paid for until {@code paidUntil}. */
-    public static TokenBucket of(double perSecond, Instant paidUntil, Instant now) {
+    public static TokenBucket restore(double perSecond, Instant paidUntil, Instant now) {
         double seconds = ChronoUnit.MICROS.between(paidUntil, now) / MICROS_PER_SECOND;
         return new TokenBucket(
                 perSecond, Math.clamp(seconds * perSecond, -longestDebt(perSecond), BURST_SECONDS * perSecond));
@@ -50,8 +50,8 @@ public record TokenBucket(double perSecond, double permits) {
         return new TokenBucket(perSecond, Math.min(permits - taken, BURST_SECONDS * perSecond));
     }
 
-    /** The time to store; the inverse of {@link #of}. */
-    public Instant paidUntil(Instant now) {
+    /** The time to store; the inverse of {@link #restore}. */
+    public Instant permitsUsedUntil(Instant now) {
         return now.minus(Duration.of((long) (permits / perSecond * MICROS_PER_SECOND), ChronoUnit.MICROS));
     }
 }

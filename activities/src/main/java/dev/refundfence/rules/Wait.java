@@ -19,12 +19,12 @@ public record Wait(StopReason cause, Instant since) {
      * @param hasOpenSend whether a send may have reached the provider. If none has, an answered look-up does not end
      *     the wait, because the send is still outstanding
      */
-    public static @Nullable Wait after(@Nullable Wait before, RefundFacts.Call call, boolean hasOpenSend) {
+    public static @Nullable Wait afterCall(@Nullable Wait before, RefundFacts.Call call, boolean hasOpenSend) {
         if (!call.isUnsent()) {
             return hasOpenSend ? null : before;
         }
         StopReason cause = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-        return before == null ? new Wait(cause, call.claimedAt()) : before.after(cause, call.claimedAt());
+        return before == null ? new Wait(cause, call.claimedAt()) : before.afterCall(cause, call.claimedAt());
     }
 
     /**
@@ -32,7 +32,7 @@ public record Wait(StopReason cause, Instant since) {
      * cannot put a limit off for ever. For example, a 429 does not restart the three days for a capture, and the
      * provider's daily batch does not restart the day of an outage.
      */
-    Wait after(StopReason next, Instant at) {
+    Wait afterCall(StopReason next, Instant at) {
         int comparison = Integer.compare(priority(next), priority(cause));
         return comparison < 0 ? this : new Wait(next, comparison > 0 ? at : since);
     }

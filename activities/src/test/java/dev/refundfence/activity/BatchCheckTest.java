@@ -27,7 +27,7 @@ import dev.refundfence.store.batch.BatchReports;
 import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.batch.Batches.Actor;
 import dev.refundfence.store.batch.LineResult;
-import dev.refundfence.store.batch.Verdict;
+import dev.refundfence.store.batch.LineVerdict;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.payment.Payment;
 import java.util.ArrayList;
@@ -64,15 +64,15 @@ class BatchCheckTest {
         assertThat(shop.lines(id))
                 .extracting(LineResult::verdict, LineResult::code)
                 .containsExactly(
-                        tuple(Verdict.READY, null),
-                        tuple(Verdict.READY, null),
-                        tuple(Verdict.REFUSED, "exceeds_refundable"),
-                        tuple(Verdict.REFUSED, "payment_conflict"),
-                        tuple(Verdict.REFUSED, "payment_unknown"),
-                        tuple(Verdict.LOOKS_REPEATED, null),
-                        tuple(Verdict.DUPLICATE, null),
-                        tuple(Verdict.REFUSED, "key_repeated"),
-                        tuple(Verdict.REFUSED, "key_repeated"));
+                        tuple(LineVerdict.READY, null),
+                        tuple(LineVerdict.READY, null),
+                        tuple(LineVerdict.REFUSED, "exceeds_refundable"),
+                        tuple(LineVerdict.REFUSED, "payment_conflict"),
+                        tuple(LineVerdict.REFUSED, "payment_unknown"),
+                        tuple(LineVerdict.LOOKS_REPEATED, null),
+                        tuple(LineVerdict.DUPLICATE, null),
+                        tuple(LineVerdict.REFUSED, "key_repeated"),
+                        tuple(LineVerdict.REFUSED, "key_repeated"));
         assertThat(shop.reports.preview(id).totals())
                 .extracting(BatchReports.Total::lines, BatchReports.Total::amount)
                 .containsExactly(tuple(3, new Money(11_500, "EUR")));
@@ -114,7 +114,7 @@ class BatchCheckTest {
                         shop.start(id, Actor.caller(new Scope("kiosk"))),
                         shop.batches.start(id, BOB, "another digest")))
                 .extracting(
-                        answer -> ((Batches.Answer.Refused) answer).obstacle().word())
+                        answer -> ((Batches.Answer.Refused) answer).reason().word())
                 .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_differs");
         shop.runAndSend();
         assertThat(shop.sends()).isZero();
@@ -128,7 +128,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.sends()).isZero();
-        assertThat(((Batches.Answer.Refused) answer).obstacle().word()).isEqualTo("author_removed");
+        assertThat(((Batches.Answer.Refused) answer).reason().word()).isEqualTo("author_removed");
     }
 
     @Test
@@ -146,7 +146,7 @@ class BatchCheckTest {
 
         assertThat(shop.lines(second))
                 .extracting(LineResult::verdict)
-                .containsExactly(Verdict.LOOKS_REPEATED, Verdict.READY, Verdict.READY, Verdict.READY);
+                .containsExactly(LineVerdict.LOOKS_REPEATED, LineVerdict.READY, LineVerdict.READY, LineVerdict.READY);
     }
 
     @Test
@@ -188,7 +188,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
-        assertThat(shop.reports.refundsOf(id, "held_approval", 10)).containsExactly(key("a"));
+        assertThat(shop.reports.openRefundsByCause(id, "held_approval", 10)).containsExactly(key("a"));
     }
 
     @Test
@@ -209,7 +209,7 @@ class BatchCheckTest {
     @Test
     void money_that_leaves_elsewhere_between_the_upload_and_the_acceptance_stops_the_line() {
         shop.store.paymentIntake.register(
-                new Payment(SHOP, "order-1", new Payment.At(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
+                new Payment(SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
         long id = shop.approved(tickets(1));
         refundInDashboard("debit-1", 500);
 
@@ -259,7 +259,7 @@ class BatchCheckTest {
         long id = shop.approved(List.of(line("rest", shrunk, null), line("moved", moved, 100L)));
         shop.store.accepted(shrunk);
         shop.store.paymentIntake.correct(
-                new Payment(SHOP, moved, new Payment.At(LEDGER, ACCOUNT, "debit-other"), new Money(10_000, "EUR")));
+                new Payment(SHOP, moved, new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-other"), new Money(10_000, "EUR")));
 
         shop.runAndSend();
 

@@ -30,7 +30,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ final class BatchFixture implements AutoCloseable {
 
     BatchFixture() {
         sendTo(provider, CONTRACT);
-        controls.change(LEDGER, new Change(null, 1_000_000.0, null), new By("ann", "no test waits for the rate limit"));
+        controls.change(LEDGER, new Change(null, 1_000_000.0, null), new AuditInfo("ann", "no test waits for the rate limit"));
     }
 
     /** Later sends go to this provider, which lists a payment's refunds as the ledger does. */
@@ -113,7 +113,7 @@ final class BatchFixture implements AutoCloseable {
     /** A line that carries its payment of 100.00 EUR. */
     static BatchLine.Request carrying(String key, String paymentId, String providerPaymentId, Long minor) {
         var payment = new PaymentRequest(
-                SHOP, paymentId, new PaymentRequest.At(LEDGER, null, providerPaymentId), new Money(10_000, "EUR"));
+                SHOP, paymentId, new PaymentRequest.ProviderRef(LEDGER, null, providerPaymentId), new Money(10_000, "EUR"));
         return new BatchLine.Request(new OperationKey(key), paymentId, minor, "EUR", payment, "festival", Map.of());
     }
 
@@ -129,7 +129,7 @@ final class BatchFixture implements AutoCloseable {
                 .<BatchLine>mapToObj(i -> new BatchLine.Parsed(
                         i + 2L, List.of(requests.get(i).key().value()), requests.get(i)))
                 .iterator();
-        var file = new BatchUploads.File(SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",");
+        var file = new BatchUploads.FileInfo(SHOP, by.operator(), "festival.csv", List.of("operation_key"), ",");
         return new BatchUploads(store.transactions)
                 .upload(file, lines, Sha256.hex(requests.toString()))
                 .batch()
@@ -226,7 +226,7 @@ final class BatchFixture implements AutoCloseable {
         assertThat(counted)
                 .isEqualTo(lines.stream().collect(Collectors.toMap(LineResult::outcome, line -> 1, Integer::sum)));
         for (LineResult line : lines) {
-            if (line.verdict().pays()) {
+            if (line.verdict().isPayable()) {
                 assertThat(payouts(line.key())).as(line.key()).isEqualTo(line.outcome() == Outcome.PAID ? 1 : 0);
             }
         }

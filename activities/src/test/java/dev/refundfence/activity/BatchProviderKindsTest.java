@@ -29,7 +29,7 @@ import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.store.batch.BatchLine;
 import dev.refundfence.store.batch.LineResult;
 import dev.refundfence.store.job.LowBalances;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +124,7 @@ class BatchProviderKindsTest {
         BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);
         long id = shop.approved(List.of(all));
         new Registrations(shop.store.transactions, shop.providers)
-                .register(new PaymentRequest(SHOP, "order-1", all.payment().at(), new Money(25_000, "EUR")));
+                .register(new PaymentRequest(SHOP, "order-1", all.payment().providerRef(), new Money(25_000, "EUR")));
 
         shop.runAndSend();
         shop.approved(List.of(line("all", "order-1", null)));
@@ -135,7 +135,7 @@ class BatchProviderKindsTest {
     }
 
     private void topUp() {
-        shop.controls.reportTopUp(LEDGER, new By("ann", "transferred"));
+        shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "transferred"));
         new LowBalances(shop.store.transactions).releaseToppedUp(10);
         shop.runAndSend();
     }
@@ -156,10 +156,10 @@ class BatchProviderKindsTest {
 
         @Override
         public ProviderContract contract() {
-            return ProviderContract.SILENT
-                    .with(new ProviderContract.Terms(false, true, Map.of(), true))
+            return ProviderContract.NO_GUARANTEES
+                    .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
                     .with(new LookupPromise(
-                            List.of(ProviderContract.Way.DIFFERENCE), Duration.ZERO, 1, Duration.ZERO, 1));
+                            List.of(ProviderContract.LookupWay.DIFFERENCE), Duration.ZERO, 1, Duration.ZERO, 1));
         }
 
         @Override
@@ -171,7 +171,7 @@ class BatchProviderKindsTest {
         @Override
         public PaymentResult readPayment(PaymentQuery query) {
             long total = refunds.stream().mapToLong(Refund::gone).sum();
-            return new PaymentResult(new PaymentRead.Shown(
+            return new PaymentResult(new PaymentRead.Described(
                     new Money(10_000, "EUR"),
                     new RefundedTotal(RefundedTotal.Capture.DONE, total, false, Map.of(), "total")));
         }

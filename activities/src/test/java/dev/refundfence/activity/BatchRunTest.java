@@ -25,7 +25,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.Batch;
@@ -33,13 +33,13 @@ import dev.refundfence.store.batch.BatchReports;
 import dev.refundfence.store.batch.BatchRunner;
 import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.batch.LineResult;
-import dev.refundfence.store.batch.Verdict;
+import dev.refundfence.store.batch.LineVerdict;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.LowBalances;
-import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import java.time.Instant;
@@ -127,7 +127,7 @@ class BatchRunTest {
         shop.runner().run();
         ClaimAnswer leaving = shop.store.claim(shop.job("k-1"));
         ClaimAnswer claimed = shop.store.claim(shop.job("k-2"));
-        try (var send = Paused.at(PausePoint.CALL_LEAVING, () -> {
+        try (var send = Paused.at(PausePoint.BEFORE_REQUEST, () -> {
             shop.finish(leaving);
             return true;
         })) {
@@ -143,7 +143,7 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 11));
         assertThat(shop.batch(id).endedAt()).isNotNull();
         assertThat(shop.lines(shop.checked(ANN, tickets(12))))
-                .filteredOn(line -> line.verdict() == Verdict.KNOWN && line.state() == RefundState.CANCELLED)
+                .filteredOn(line -> line.verdict() == LineVerdict.KNOWN && line.state() == RefundState.CANCELLED)
                 .hasSize(9);
     }
 
@@ -158,7 +158,7 @@ class BatchRunTest {
         keys.forEach(key -> shop.finish(shop.store.claim(shop.job(key))));
 
         shop.batches.cancel(id, ANN, "wrong file");
-        shop.controls.reportTopUp(LEDGER, new By("ann", "for other refunds"));
+        shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "for other refunds"));
         new LowBalances(shop.store.transactions).releaseToppedUp(10);
         keys.forEach(key -> shop.store.rows.isDue(shop.job(key)));
         shop.runAndSend();
@@ -192,7 +192,7 @@ class BatchRunTest {
 
         assertThat(shop.batch(id))
                 .extracting(Batch::pause, Batch::note)
-                .containsExactly(Batch.Pause.FAILING_ALIKE, "account_closed");
+                .containsExactly(Batch.PauseReason.EARLY_FAILURES, "account_closed");
         assertThat(shop.sends()).isEqualTo(10);
         shop.batches.resume(id, ANN);
         shop.runAndSend();
@@ -204,11 +204,11 @@ class BatchRunTest {
         long id = shop.approved(tickets(11));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
         shop.runAndSend();
-        assertThat(shop.batch(id).pause()).isEqualTo(Batch.Pause.LOW_BALANCE);
+        assertThat(shop.batch(id).pause()).isEqualTo(Batch.PauseReason.LOW_BALANCE);
         assertThat(shop.reports.progress(id).needsPerson())
-                .containsExactly(new BatchReports.Group("review_insufficient_balance", 1));
+                .containsExactly(new BatchReports.CauseCount("review_insufficient_balance", 1));
 
-        shop.controls.reportTopUp(LEDGER, new By("ann", "transferred"));
+        shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "transferred"));
         new LowBalances(shop.store.transactions).releaseToppedUp(10);
         shop.runAndSend();
 
@@ -242,7 +242,7 @@ class BatchRunTest {
         // One step, because a later one could fall on the next day.
         shop.runner().run();
         shop.sendRound();
-        assertThat(shop.batch(id).pause()).isEqualTo(Batch.Pause.DAILY_LIMIT);
+        assertThat(shop.batch(id).pause()).isEqualTo(Batch.PauseReason.DAILY_LIMIT);
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(WAITING, 1));
         Object counted = shop.store.transactions.read(sql -> sql.fetchValue("SELECT accepted_minor FROM daily_totals"));
         assertThat(counted).isEqualTo(3_000L);
@@ -265,7 +265,7 @@ class BatchRunTest {
         failOverAfterPayingFirstLine();
 
         shop.runAndSend();
-        assertThat(shop.batch(id).pause()).isEqualTo(isApprovalLostToo ? null : Batch.Pause.FAILOVER);
+        assertThat(shop.batch(id).pause()).isEqualTo(isApprovalLostToo ? null : Batch.PauseReason.FAILOVER);
         assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
 
         shop.batches.cancel(id, ANN, "once more");
@@ -293,7 +293,7 @@ class BatchRunTest {
     void a_line_is_not_refused_because_its_own_lost_payout_has_been_reported(boolean isCancelled) {
         var whole = new Money(1_500, "EUR");
         shop.store.paymentIntake.register(
-                new Payment(SHOP, "order-1", new Payment.At(LEDGER, ACCOUNT, "debit-1"), whole));
+                new Payment(SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), whole));
         long id = shop.approved(List.of(line("k-1", "order-1", null)));
         failOverAfterPayingFirstLine();
         String payout = "re-" + lostSendOf("k-1").providerKey();
@@ -330,19 +330,19 @@ class BatchRunTest {
 
     /** The old primary has paid k-1, and the new one knows of no accepted line. */
     private void failOverAfterPayingFirstLine() {
-        var watch = new DatabaseWatch(
+        var watch = new FailoverMonitor(
                 shop.store.transactions,
-                new InMemoryRegistry(),
-                new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+                new InMemoryBindingStore(),
+                new FailoverMonitor.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
         watch.check();
         shop.provider.carryOut(lostSendOf("k-1"));
         shop.store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new By("ann", "the replica was behind"), true);
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
         shop.store.payment();
         shop.store.acceptGaps();
         // The window in which callers repeat their lost requests is over.
         shop.store.rows.execute("UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR,"
-                + " old_before = lost_until, doubt_until = lost_until");
+                + " cancels_lost_until = lost_until, doubt_until = lost_until");
         shop.store.asOwner(
                 "UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR, created_at = created_at - INTERVAL 4 HOUR");
     }

@@ -115,7 +115,7 @@ class ChangingDisputesTest extends ReadablePayment {
     @Test
     void an_open_dispute_is_still_read_after_the_caller_has_cleared_the_flag() {
         report(Dispute.Status.OPEN, 0);
-        store.disputes.mark(StoreFixture.SHOP, provider.name, false);
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
 
         disputes = List.of(dispute(Dispute.Status.LOST));
         readsAfter(7);
@@ -274,7 +274,7 @@ class ChangingDisputesTest extends ReadablePayment {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_confirmed_chargeback_leaves_the_payment_when_the_provider_names_another(boolean registered) {
-        var other = new Payment.At(StoreFixture.LEDGER, provider.name, "not-" + provider.name);
+        var other = new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, "not-" + provider.name);
         if (registered) {
             store.paymentIntake.register(new Payment(StoreFixture.SHOP, other.providerPaymentId(), other, THIRTY));
         }
@@ -330,10 +330,10 @@ class ChangingDisputesTest extends ReadablePayment {
 
     @Test
     void a_repeat_of_an_old_loss_leaves_the_flag_of_a_newer_dispute() {
-        store.disputes.mark(StoreFixture.SHOP, provider.name, true);
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         assertThat(books.balance().disputed()).isFalse();
-        store.disputes.mark(StoreFixture.SHOP, provider.name, true);
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
 
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
 

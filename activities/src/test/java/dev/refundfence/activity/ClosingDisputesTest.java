@@ -37,7 +37,7 @@ class ClosingDisputesTest extends ReadablePayment {
     @Test
     void a_win_needs_two_operators_and_lifts_the_hold() {
         var proposed = (ResolutionAnswer.AwaitingApproval)
-                store.resolutions.propose(closing("dp", null), Resolutions.Manner.SINGLY);
+                store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
 
         store.approve(proposed.id(), "bob");
@@ -71,9 +71,9 @@ class ClosingDisputesTest extends ReadablePayment {
 
         store.decide(closing("dp", 3_000L));
 
-        assertThat(store.resolutions.standing(payment).outflows())
+        assertThat(store.resolutions.reviewState(payment).outflows())
                 .filteredOn(entry -> entry.outflow().source() == Outflow.Source.CALLER)
-                .extracting(entry -> entry.outflow().status().isInDoubt())
+                .extracting(entry -> entry.outflow().status().hasContradictingHint())
                 .containsExactly(true);
     }
 
@@ -100,7 +100,7 @@ class ClosingDisputesTest extends ReadablePayment {
     @Test
     void a_report_between_proposal_and_approval_voids_the_proposal() {
         var proposed = (ResolutionAnswer.AwaitingApproval)
-                store.resolutions.propose(closing("dp", null), Resolutions.Manner.SINGLY);
+                store.resolutions.propose(closing("dp", null), Resolutions.DecisionMode.SINGLE);
         report(Dispute.Status.OPEN, 1);
 
         assertThat(store.approve(proposed.id(), "bob")).isInstanceOf(ResolutionAnswer.Refused.class);
@@ -108,13 +108,13 @@ class ClosingDisputesTest extends ReadablePayment {
 
     @Test
     void only_an_open_dispute_can_be_closed_and_the_callers_mark_stays() {
-        store.disputes.mark(SHOP, provider.name, true);
-        assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.Manner.SINGLY))
+        store.disputes.setDisputed(SHOP, provider.name, true);
+        assertThat(store.resolutions.propose(closing("other", 3_000L), Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionAnswer.Refused.class);
 
         store.decide(closing("dp", null));
 
-        assertThat(store.resolutions.standing(payment).openDisputes()).isEmpty();
+        assertThat(store.resolutions.reviewState(payment).openDisputes()).isEmpty();
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
     }
 
@@ -133,10 +133,10 @@ class ClosingDisputesTest extends ReadablePayment {
     private Proposal closing(String disputeId, Long lostMinor) {
         return new Proposal(
                 payment,
-                store.resolutions.standing(payment).version(),
+                store.resolutions.reviewState(payment).version(),
                 Resolution.CLOSE_DISPUTE,
                 ProposalDetails.ofDispute(disputeId, lostMinor),
-                new Proposal.Grounds("the dashboard", "decided there"),
+                new Proposal.Justification("the dashboard", "decided there"),
                 "ann");
     }
 

@@ -2,14 +2,14 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.intake.RegisterAnswer;
-import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
-import dev.refundfence.store.review.Resolutions.Manner;
+import dev.refundfence.store.review.Resolutions.DecisionMode;
 import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
 import java.util.List;
@@ -28,21 +28,21 @@ class CorrectionAfterFailoverTest extends PaymentWithAPast {
     @BeforeEach
     void registerWronglyAndFailOver() {
         registrations.register(payment(key("wrong"), euros(10_000)));
-        var watch = new DatabaseWatch(
+        var watch = new FailoverMonitor(
                 store.transactions,
-                new InMemoryRegistry(),
-                new DatabaseWatch.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ZERO, false));
+                new InMemoryBindingStore(),
+                new FailoverMonitor.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ZERO, false));
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new By("ann", "the replica was behind"), true);
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
         store.acceptGaps();
-        store.rows.execute(Stream.of("lost_from", "lost_until", "old_before")
+        store.rows.execute(Stream.of("lost_from", "lost_until", "cancels_lost_until")
                 .map(column -> column + " = " + column + " - INTERVAL 2 HOUR")
                 .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
     }
 
     private void correct() {
-        assertThat(registrations.correct(payment(id, euros(10_000)))).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(registrations.correct(payment(id, euros(10_000)))).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
     }
 
     private void assertIsSentOnlyAfterAReview(long job) {
@@ -52,12 +52,12 @@ class CorrectionAfterFailoverTest extends PaymentWithAPast {
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo("lost_commits");
 
         Proposal proposal = store.proposal(job, Resolution.SEND_AGAIN, Proposal.Details.NONE);
-        if (books.resolutions.propose(proposal, Manner.SINGLY) instanceof AwaitingApproval(long waiting)) {
+        if (books.resolutions.propose(proposal, DecisionMode.SINGLE) instanceof AwaitingApproval(long waiting)) {
             String effect = new Reviews(store.transactions)
                     .proposals(List.of(waiting))
                     .getFirst()
                     .effect();
-            books.resolutions.approve(waiting, effect, "bob", Manner.SINGLY);
+            books.resolutions.approve(waiting, effect, "bob", DecisionMode.SINGLE);
         }
 
         assertThat(work(job)).isEqualTo("succeeded");
@@ -79,7 +79,7 @@ class CorrectionAfterFailoverTest extends PaymentWithAPast {
         isDown = true;
         work(job);
         work(job);
-        assertThat(store.rows.job(job).getClearedEpoch()).isPositive();
+        assertThat(store.rows.job(job).getDoubtClearedEpoch()).isPositive();
         isDown = false;
 
         correct();

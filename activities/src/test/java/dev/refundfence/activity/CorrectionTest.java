@@ -178,7 +178,7 @@ class CorrectionTest extends PaymentWithAPast {
         work(accepted("sent", 3_000));
 
         assertRefusedWhole(() -> correct(2_999), RefusalCode.AMOUNT_INVALID, "1 too low");
-        assertThat(correct(3_000)).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(correct(3_000)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
     }
 
     @Test

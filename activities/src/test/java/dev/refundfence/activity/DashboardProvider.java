@@ -3,10 +3,10 @@ package dev.refundfence.activity;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
-import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
@@ -25,7 +25,7 @@ import java.util.UUID;
 /** A provider with one payment and a dashboard. It honours keys but checks no balance, so that every refund too many shows. */
 class DashboardProvider implements ProviderGateway {
     static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(
-            new LookupPromise(List.of(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1));
+            new LookupPromise(List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1));
 
     /** How much a report says. */
     enum Form {
@@ -90,7 +90,7 @@ class DashboardProvider implements ProviderGateway {
                 new ReportedRefund(refund.id, List.of("charge-" + name, name), amount, status, refund.madeBy);
         return new ProviderEvent(
                 id,
-                new ProviderEvent.About(form == Form.FULL ? refund.key : null, refund.id),
+                new ProviderEvent.RefundRef(form == Form.FULL ? refund.key : null, refund.id),
                 order -> reported.outcome(),
                 new Reply(status.name(), amount, "{}"),
                 reported);
@@ -118,12 +118,12 @@ class DashboardProvider implements ProviderGateway {
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder order, Way way) {
-        if (way == Way.PROVIDER_ID) {
+    public ProviderResult lookUp(CallOrder order, LookupWay way) {
+        if (way == LookupWay.PROVIDER_ID) {
             return reply(withId(order.providerRefundId()));
         }
-        List<Listing.ListedRefund> listed = refunds.stream()
-                .map(refund -> new Listing.ListedRefund(
+        List<RefundListSearch.ListedRefund> listed = refunds.stream()
+                .map(refund -> new RefundListSearch.ListedRefund(
                         refund.id,
                         refund.key,
                         new Money(refund.minor, "EUR"),
@@ -132,11 +132,11 @@ class DashboardProvider implements ProviderGateway {
                         null,
                         event(refund.id, refund, refund.status, Form.FULL)))
                 .toList();
-        return Listing.read(
+        return RefundListSearch.search(
                 order,
                 1,
                 cursor -> new HttpResult.Replied(200, Map.of(), ""),
-                body -> new Listing.Page(new Reply("listed", null, "{}"), listed, true, Optional.empty()),
+                body -> new RefundListSearch.Page(new Reply("listed", null, "{}"), listed, true, Optional.empty()),
                 error -> silence());
     }
 

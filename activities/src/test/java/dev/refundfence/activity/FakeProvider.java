@@ -2,7 +2,7 @@ package dev.refundfence.activity;
 
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -106,7 +106,7 @@ final class FakeProvider implements ProviderGateway {
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder order, Way way) {
+    public ProviderResult lookUp(CallOrder order, LookupWay way) {
         requests.add("lookup " + order.providerKey());
         return answer(
                 order,

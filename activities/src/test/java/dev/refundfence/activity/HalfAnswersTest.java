@@ -40,8 +40,8 @@ class HalfAnswersTest extends ReadablePayment {
     @Test
     void a_total_above_the_list_counts_until_operators_dismiss_it() {
         var total = new PaymentHint(List.of(provider.name), new Money(2_000, "EUR"));
-        answer = new PaymentRead.Shown(
-                new Money(OnePayment.CAPTURED, "EUR"), null, false, PaymentRead.Refunds.UNEXPLAINED, total, null, PaymentRead.Split.NONE);
+        answer = new PaymentRead.Described(
+                new Money(OnePayment.CAPTURED, "EUR"), null, false, PaymentRead.RefundCoverage.UNEXPLAINED, total, null, PaymentRead.Split.NONE);
         turn(books.accept(1_000));
         assertThat(books.entries()).containsExactly("reported 2000");
 
@@ -57,7 +57,7 @@ class HalfAnswersTest extends ReadablePayment {
         books.show(dispute(Dispute.Status.WON));
         long job = books.accept(2_000);
 
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST), Duration.ofHours(1));
+        books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST), Duration.ofHours(1));
 
         assertThat(books.balance().outsideMinor()).isZero();
         disputes = List.of(dispute(Dispute.Status.WON));
@@ -87,7 +87,7 @@ class HalfAnswersTest extends ReadablePayment {
         turn(paid);
         provider.refunds.getFirst().status = ReportedRefund.Status.FAILED;
         unlisted = 1;
-        answer = shown("EUR", PaymentRead.Refunds.UNEXPLAINED);
+        answer = shown("EUR", PaymentRead.RefundCoverage.UNEXPLAINED);
         turn(books.accept(1_000));
 
         books.lookUp();
@@ -157,7 +157,7 @@ class HalfAnswersTest extends ReadablePayment {
         disputes = List.of(new Dispute("dp", List.of(late), Dispute.Status.LOST, THIRTY, null));
         books.importChargeback(
                 new ReportedRefund("dp", List.of(late), new Money(1_000, "EUR"), ReportedRefund.Status.FAILED));
-        var at = new Payment.At(StoreFixture.LEDGER, provider.name, late);
+        var at = new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, late);
         store.paymentIntake.register(new Payment(StoreFixture.SHOP, late, at, new Money(10_000, "EUR")));
 
         books.lookUp();

@@ -66,7 +66,7 @@ class HiddenChangesTest extends ReadablePayment {
         var refund = provider.refunds.getFirst();
         refund.status = Status.PENDING;
 
-        books.lookUps.writeShown(slow.getFirst(), provider.event(refund, DashboardProvider.Form.FULL));
+        books.lookUps.storeFoundRefund(slow.getFirst(), provider.event(refund, DashboardProvider.Form.FULL));
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");

@@ -72,7 +72,7 @@ class HistoryTest extends PaymentWithAPast {
         register(whole);
         webhook(old);
 
-        assertThat(register(whole)).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(register(whole)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
 
@@ -254,7 +254,7 @@ class HistoryTest extends PaymentWithAPast {
         old.status = ReportedRefund.Status.FAILED;
         webhook(old);
 
-        assertThat(register(whole)).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(register(whole)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
     }
 
@@ -355,7 +355,7 @@ class HistoryTest extends PaymentWithAPast {
         assertThat(answers)
                 .filteredOn(RegisterAnswer.Registered.class::isInstance)
                 .hasSize(1);
-        assertThat(answers).filteredOn(RegisterAnswer.Same.class::isInstance).hasSize(3);
+        assertThat(answers).filteredOn(RegisterAnswer.AlreadyRegistered.class::isInstance).hasSize(3);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
 

@@ -172,10 +172,10 @@ class LateMoneyTest extends ReadablePayment {
             assertThat(books.cases()).isEmpty();
             store.decide(new Proposal(
                     payment,
-                    store.resolutions.standing(payment).version(),
+                    store.resolutions.reviewState(payment).version(),
                     Resolution.RECORD_TRANSFER,
                     new Details(null, 3_000L, null, null, null, null),
-                    new Proposal.Grounds(receipt, "paid by bank"),
+                    new Proposal.Justification(receipt, "paid by bank"),
                     "ann"));
         }
 
@@ -191,7 +191,7 @@ class LateMoneyTest extends ReadablePayment {
 
         var booking = Details.booking(provider.refunds.getFirst().id, null);
         books.resolutions.propose(
-                store.proposal(job, Resolution.CONFIRM_SUCCEEDED, booking), Resolutions.Manner.SINGLY);
+                store.proposal(job, Resolution.CONFIRM_SUCCEEDED, booking), Resolutions.DecisionMode.SINGLE);
 
         assertThat(books.cases()).containsExactly("succeeded_after_failed");
     }
@@ -238,10 +238,10 @@ class LateMoneyTest extends ReadablePayment {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
-        store.disputes.mark(StoreFixture.SHOP, provider.name, true);
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
         RefundRequest shared = StoreFixture.request(provider.name, 2_500);
         store.acceptances.accept(shared, "ann");
-        store.disputes.mark(StoreFixture.SHOP, provider.name, false);
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
         if (callerAsksToo) {
             store.acceptances.accept(shared);
             turn(books.askAsOperator(3_000));

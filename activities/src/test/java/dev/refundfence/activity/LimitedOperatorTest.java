@@ -27,7 +27,7 @@ class LimitedOperatorTest extends PaymentWithAPast {
     void a_look_up_by_the_providers_id_neither_shows_nor_changes_the_payment() {
         register();
         var request = new PaymentRequest(new Scope("outlet"), charge, at(charge), null);
-        assertThat(registrations.lookUp(request, "ann")).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(registrations.lookUp(request, "ann")).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         captured += 1_000;
 
         VisibleCallers.limitTo(Set.of("outlet"));
@@ -39,10 +39,10 @@ class LimitedOperatorTest extends PaymentWithAPast {
     void the_first_read_of_the_payments_page_finds_nothing() {
         register();
         var payment = new Subject.OfPayment(SHOP, id);
-        assertThat(store.resolutions.standing(payment)).isNotNull();
+        assertThat(store.resolutions.reviewState(payment)).isNotNull();
 
         VisibleCallers.limitTo(Set.of("outlet"));
 
-        assertThat(store.resolutions.standing(payment)).isNull();
+        assertThat(store.resolutions.reviewState(payment)).isNull();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentHint;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
@@ -35,7 +35,7 @@ class ListedPaymentTest {
         }
 
         @Override
-        public ProviderResult lookUp(CallOrder order, Way way) {
+        public ProviderResult lookUp(CallOrder order, LookupWay way) {
             return silent ? silence() : super.lookUp(order, way);
         }
     };
@@ -84,8 +84,8 @@ class ListedPaymentTest {
                 provider.contract(),
                 List.of(new ProviderEvent(
                         full.id(),
-                        new ProviderEvent.About(outside.id, null),
-                        full.meaning(),
+                        new ProviderEvent.RefundRef(outside.id, null),
+                        full.outcomeFor(),
                         full.reply(),
                         full.refund())));
         books.lookUp();
@@ -102,7 +102,7 @@ class ListedPaymentTest {
 
     private Obstacle obstacleToTransfer(long job) {
         ResolutionAnswer answer = books.resolutions.propose(
-                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.Manner.SINGLY);
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
         return answer instanceof ResolutionAnswer.Refused refused ? refused.obstacle() : null;
     }
 }

@@ -26,9 +26,9 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.LowBalances;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LostKeyRenewalTest {
 
     private static final Money AMOUNT = new Money(1_500, "EUR");
-    private static final By ANN = new By("ann", "checked");
+    private static final AuditInfo ANN = new AuditInfo("ann", "checked");
     private static final int MOST_CLAIMS_IN_A_ROW = 3;
 
     @AutoClose
@@ -135,7 +135,7 @@ class LostKeyRenewalTest {
         restore();
         passes("5 DAY");
         job = store.accepted("order");
-        fake.lackFunds(payment);
+        fake.simulateLowBalance(payment);
         lostSendUnderKey(1);
         paidByLostSendUnderKey(2);
         work();
@@ -226,7 +226,7 @@ class LostKeyRenewalTest {
         open(new StripeProvider());
         job = store.accepted("order");
         fake.setInitialStatus(payment, "failed");
-        ((StandInStripe) fake).giveReason(payment, "insufficient_funds");
+        ((StandInStripe) fake).setRefundReason(payment, "insufficient_funds");
         work();
         assertThat(reviewReason()).isEqualTo("insufficient_balance");
         for (int key = 2; key < paidKey; key++) {
@@ -256,14 +256,14 @@ class LostKeyRenewalTest {
         account = new TestAccount(type, fake.address(), fake.settings());
         payment = fake.paymentId(1);
         fake.capture(payment, 10_000, "EUR");
-        var at = new Payment.At(LEDGER, account.gateway().account(), payment);
+        var at = new Payment.ProviderRef(LEDGER, account.gateway().account(), payment);
         store.paymentIntake.register(new Payment(StoreFixture.SHOP, "order", at, new Money(10_000, "EUR")));
     }
 
     private void refusedByAdyen() throws IOException {
         open(new AdyenProvider());
         job = store.accepted("order");
-        fake.lackFunds(payment);
+        fake.simulateLowBalance(payment);
         work();
         deliverEvent(1);
         assertThat(reviewReason()).isEqualTo("insufficient_balance");
@@ -274,7 +274,7 @@ class LostKeyRenewalTest {
         restore();
         passes("8 DAY");
         job = store.accepted("order");
-        fake.lackFunds(payment);
+        fake.simulateLowBalance(payment);
         work();
         assertThat(sendAgain()).isInstanceOf(ResolutionAnswer.Applied.class);
         work();
@@ -306,7 +306,7 @@ class LostKeyRenewalTest {
 
     /** Adopts a restored database, accepts its gap without the lost webhooks, and waits until every lost send has arrived. */
     private void restore() {
-        DatabaseWatch watch = store.watch();
+        FailoverMonitor watch = store.watch();
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
         watch.adopt(ANN, true);
@@ -315,7 +315,7 @@ class LostKeyRenewalTest {
     }
 
     private void passes(String time) {
-        store.rows.execute(Stream.of("lost_from", "lost_until", "old_before", "doubt_until")
+        store.rows.execute(Stream.of("lost_from", "lost_until", "cancels_lost_until", "doubt_until")
                 .map(column -> column + " = " + column + " - INTERVAL " + time)
                 .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL " + time);
@@ -356,7 +356,7 @@ class LostKeyRenewalTest {
     private void deliverEvent(int number) {
         String body = fake.events().get(number - 1);
         var message = (WebhookMessage.Authentic)
-                account.hear(fake.signed(body).headers(), body).getFirst();
+                account.readWebhook(fake.signed(body).headers(), body).getFirst();
         inbox.store(Origin.ofWebhooks(LEDGER, account.gateway().account(), contract()), message.event());
         work();
     }
@@ -384,13 +384,13 @@ class LostKeyRenewalTest {
         var resolutions = new Resolutions(
                 store.transactions,
                 any -> contract(),
-                query -> PaymentRead.NONE,
+                query -> PaymentRead.NOT_READ,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
         ResolutionAnswer answer =
-                resolutions.propose(store.proposal(job, resolution, Details.NONE), Resolutions.Manner.SINGLY);
+                resolutions.propose(store.proposal(job, resolution, Details.NONE), Resolutions.DecisionMode.SINGLE);
         return answer instanceof ResolutionAnswer.AwaitingApproval(long proposal)
-                ? resolutions.approve(proposal, "send " + AMOUNT, "bob", Resolutions.Manner.SINGLY)
+                ? resolutions.approve(proposal, "send " + AMOUNT, "bob", Resolutions.DecisionMode.SINGLE)
                 : answer;
     }
 

@@ -57,8 +57,8 @@ class LostRefusalTest {
         gateway = new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();
         payment = stripe.paymentId(1);
         stripe.capture(payment, 10_000, "EUR");
-        stripe.lackFunds(payment);
-        var at = new Payment.At(LEDGER, gateway.account(), payment);
+        stripe.simulateLowBalance(payment);
+        var at = new Payment.ProviderRef(LEDGER, gateway.account(), payment);
         store.paymentIntake.register(new Payment(StoreFixture.SHOP, "order", at, new Money(10_000, "EUR")));
         job = store.accepted("order");
     }
@@ -132,7 +132,7 @@ class LostRefusalTest {
     private void topUp() {
         stripe.topUp(payment);
         new ProviderControls(store.transactions)
-                .reportTopUp(LEDGER, new ProviderControls.ProviderControl.By("ann", "transfer 7"));
+                .reportTopUp(LEDGER, new ProviderControls.ProviderControl.AuditInfo("ann", "transfer 7"));
         assertThat(new LowBalances(store.transactions).releaseToppedUp(10)).containsExactly(job);
     }
 

@@ -156,7 +156,7 @@ public class NexusAuthenticationTest {
 
         assertRefused(service.register(), new PaymentOrder("shop", "p-1", "ledger", null, "debit-1", 9_000, "EUR"));
         assertRefused(service.request(), RefundOrder.of("shop", "r-1", "p-1", 3_000, "EUR"));
-        assertRefused(service.cancel(), RefundOrder.stored("shop", "r-1"));
+        assertRefused(service.cancel(), RefundOrder.keyOnly("shop", "r-1"));
         assertRefused(service.status(), status);
         assertRefused(service.await(), status);
     }

@@ -77,7 +77,7 @@ final class OnePayment {
 
     OnePayment register() {
         new PaymentIntake(transactions)
-                .register(new Payment(SHOP, name, new Payment.At(LEDGER, name, name), new Money(CAPTURED, "EUR")));
+                .register(new Payment(SHOP, name, new Payment.ProviderRef(LEDGER, name, name), new Money(CAPTURED, "EUR")));
         return this;
     }
 
@@ -114,7 +114,7 @@ final class OnePayment {
 
     /** As a read shows it that nothing has overtaken. */
     void show(Dispute dispute) {
-        inbox.storeShown(LEDGER, name, dispute, Duration.ZERO);
+        inbox.storeDisputeFromPaymentRead(LEDGER, name, dispute, Duration.ZERO);
     }
 
     /** Hands a line of a settlement file over as an import does. */

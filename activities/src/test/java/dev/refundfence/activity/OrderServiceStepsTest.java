@@ -89,7 +89,7 @@ class OrderServiceStepsTest {
 
     @Test
     void an_unknown_key_is_refused_and_leaves_no_row() {
-        RefundOrder nobody = RefundOrder.stored("shop", "nobody");
+        RefundOrder nobody = RefundOrder.keyOnly("shop", "nobody");
 
         assertThat(steps.cancel(nobody)).isEqualTo(new CancelAnswer.NotFound());
         for (int asked = 0; asked < 2; asked++) {
@@ -105,7 +105,7 @@ class OrderServiceStepsTest {
         payments.register(payment("back", "ledger", 500));
         steps.accept(order("back-1", "back", 500));
 
-        assertThat(steps.cancel(RefundOrder.stored("shop", "back-1"))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(steps.cancel(RefundOrder.keyOnly("shop", "back-1"))).isInstanceOf(CancelAnswer.Cancelled.class);
 
         assertThat(steps.accept(order("back-2", "back", 500))).isInstanceOf(AcceptAnswer.Accepted.class);
     }

@@ -30,8 +30,8 @@ class OrderVerifierTest {
         OrderVerifier verifier =
                 new OrderVerifier(Map.of("shop", List.of(signer("old"), signer("new"))), allowUnsigned);
 
-        var refusal = verifier.refusal(
-                key.scope(), secret == null ? null : signer(secret).cancel(key), signer -> signer.cancel(key));
+        var refusal = verifier.verify(
+                key.scope(), secret == null ? null : signer(secret).signCancel(key), signer -> signer.signCancel(key));
 
         assertThat(refusal == null ? null : refusal.code()).isEqualTo(expected);
     }

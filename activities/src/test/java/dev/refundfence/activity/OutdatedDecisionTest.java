@@ -98,12 +98,12 @@ class OutdatedDecisionTest extends ReadablePayment {
         String dispute = "dp-" + provider.name;
         books.show(new Dispute(dispute, List.of(provider.name), Dispute.Status.LOST, THIRTY, null));
         var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
-        String seen = store.resolutions.standing(payment).version();
+        String seen = store.resolutions.reviewState(payment).version();
 
         store.asOwner("INSERT INTO settlement_lines (file_id, line, provider_refund_id, provider_payment_ids, entry,"
                 + " status, amount_minor, currency, may_be_converted)"
                 + " VALUES (-1, 1, '" + dispute + "', '', 'txn_2', 'chargeback', 3000, 'EUR', FALSE)");
 
-        assertThat(store.resolutions.standing(payment).version()).isNotEqualTo(seen);
+        assertThat(store.resolutions.reviewState(payment).version()).isNotEqualTo(seen);
     }
 }

@@ -8,7 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -40,8 +40,8 @@ class OutflowLookUpTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static StoreFixture store;
 
-    private final List<Way> asked = new ArrayList<>();
-    private List<Way> ways = DashboardProvider.CONTRACT.lookup().ways();
+    private final List<LookupWay> asked = new ArrayList<>();
+    private List<LookupWay> ways = DashboardProvider.CONTRACT.lookup().ways();
     private ProviderContract.KeyPromise key = DashboardProvider.CONTRACT.key();
     private ProviderResult scripted;
     private Status sendsEndAs = Status.SUCCEEDED;
@@ -65,17 +65,17 @@ class OutflowLookUpTest {
 
         @Override
         public ProviderResult find(String id) {
-            asked.add(Way.PROVIDER_ID);
+            asked.add(LookupWay.PROVIDER_ID);
             return scripted == null ? super.find(id) : scripted;
         }
 
         @Override
-        public ProviderResult lookUp(CallOrder order, Way way) {
+        public ProviderResult lookUp(CallOrder order, LookupWay way) {
             asked.add(way);
-            if (way == Way.LIST_BY_PAYMENT && listHidesAll) {
+            if (way == LookupWay.LIST_BY_PAYMENT && listHidesAll) {
                 return new ProviderResult(new ProviderOutcome.NotFound("in the list"), null);
             }
-            return way == Way.MERCHANT_REFERENCE ? super.send(order) : super.lookUp(order, way);
+            return way == LookupWay.MERCHANT_REFERENCE ? super.send(order) : super.lookUp(order, way);
         }
     };
     private boolean listHidesAll;
@@ -93,7 +93,7 @@ class OutflowLookUpTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT", "MERCHANT_REFERENCE"})
-    void the_return_of_our_refund_is_proven_by_any_way(Way way) {
+    void the_return_of_our_refund_is_proven_by_any_way(LookupWay way) {
         ways = List.of(way);
         long job = comesBack();
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
@@ -125,7 +125,7 @@ class OutflowLookUpTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROVIDER_ID", "LIST_BY_PAYMENT"})
-    void a_refund_that_the_provider_denies_is_dropped_only_if_a_file_told_of_it(Way way) {
+    void a_refund_that_the_provider_denies_is_dropped_only_if_a_file_told_of_it(LookupWay way) {
         ways = List.of(way);
         byHand(500);
         books.tell(provider.event(new Refund("re-signed", null, 3_000), Form.FULL));
@@ -144,7 +144,7 @@ class OutflowLookUpTest {
 
     @Test
     void our_key_cannot_find_a_refund_made_elsewhere_so_it_is_a_case_after_a_day() {
-        ways = List.of(Way.MERCHANT_REFERENCE);
+        ways = List.of(LookupWay.MERCHANT_REFERENCE);
         byHand(3_000);
 
         books.aDayPasses();
@@ -205,7 +205,7 @@ class OutflowLookUpTest {
 
         refund.status = Status.FAILED;
         books.lookUp();
-        books.lookUps.writeShown(old, success);
+        books.lookUps.storeFoundRefund(old, success);
 
         assertThat(books.entries()).containsExactly("reversed 0");
     }
@@ -218,7 +218,7 @@ class OutflowLookUpTest {
         refund.status = Status.FAILED;
         books.tell(provider.event(refund, Form.THIN));
 
-        books.lookUps.writeShown(slow, success);
+        books.lookUps.storeFoundRefund(slow, success);
         books.lookUpDue();
 
         assertThat(books.entries()).containsExactly("reversed 0");
@@ -232,7 +232,7 @@ class OutflowLookUpTest {
         scripted = DashboardProvider.silence();
         books.lookUp();
 
-        books.lookUps.writeUnshown(lost, new ProviderOutcome.NotFound("by its id"));
+        books.lookUps.storeNotShown(lost, new ProviderOutcome.NotFound("by its id"));
 
         assertThat(books.entries()).containsExactly("reported 3000");
     }

@@ -208,7 +208,7 @@ class OutsideRefundsTest {
                 "re-foreign",
                 new ProviderEvent(
                         "",
-                        new ProviderEvent.About(null, "re-foreign"),
+                        new ProviderEvent.RefundRef(null, "re-foreign"),
                         order -> foreign.outcome(),
                         new Reply("OK", null, "{}"),
                         foreign));

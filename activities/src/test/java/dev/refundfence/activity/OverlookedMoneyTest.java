@@ -52,7 +52,7 @@ class OverlookedMoneyTest extends ReadablePayment {
 
         provider.make(null, 3_000).status = Status.FAILED;
         provider.make(null, 2_000);
-        answer = shown("EUR", PaymentRead.Refunds.EXPLAINED);
+        answer = shown("EUR", PaymentRead.RefundCoverage.EXPLAINED);
         books.lookUp();
 
         assertThat(books.balance().outsideMinor()).isEqualTo(2_000);
@@ -227,7 +227,7 @@ class OverlookedMoneyTest extends ReadablePayment {
                                 job,
                                 Resolution.CONFIRM_SUCCEEDED,
                                 Details.booking(provider.refunds.getFirst().id, null)),
-                        Resolutions.Manner.SINGLY))
+                        Resolutions.DecisionMode.SINGLE))
                 .as("booking it again would change nothing")
                 .isInstanceOf(ResolutionAnswer.Refused.class);
         refundInDashboard();

@@ -33,11 +33,11 @@ class OvertakenTest extends ReadablePayment {
         long job = books.accept(3_000);
         duringRead = () -> {
             if (toldBy.equals("the caller")) {
-                store.disputes.mark(SHOP, provider.name, true);
+                store.disputes.setDisputed(SHOP, provider.name, true);
             } else {
                 tell(Dispute.Status.OPEN, 0);
             }
-            store.disputes.mark(SHOP, provider.name, false);
+            store.disputes.setDisputed(SHOP, provider.name, false);
         };
 
         turn(job);
@@ -53,7 +53,7 @@ class OvertakenTest extends ReadablePayment {
         readsAfter(2);
         tell(Dispute.Status.OPEN, 0);
 
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
+        books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
 
         assertThat(books.balance().disputed()).isTrue();
     }
@@ -63,7 +63,7 @@ class OvertakenTest extends ReadablePayment {
         tell(Dispute.Status.LOST, 0);
         var smaller = new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(1_000, "EUR"), null);
 
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, smaller, Duration.ofHours(1));
+        books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, smaller, Duration.ofHours(1));
 
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }
@@ -77,7 +77,7 @@ class OvertakenTest extends ReadablePayment {
         readsAfter(2);
         confirm(Outflow.Kind.DISPUTE);
 
-        books.inbox.storeShown(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
+        books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
 
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }
@@ -154,7 +154,7 @@ class OvertakenTest extends ReadablePayment {
 
     private String version() {
         return store.resolutions
-                .standing(new Subject.OfPayment(SHOP, provider.name))
+                .reviewState(new Subject.OfPayment(SHOP, provider.name))
                 .version();
     }
 }

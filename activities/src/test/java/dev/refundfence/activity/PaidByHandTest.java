@@ -351,7 +351,7 @@ class PaidByHandTest extends ReadablePayment {
                 job,
                 Resolution.ALREADY_PAID,
                 ProposalDetails.ofOutflow(store.standing(job).suspects().stream()
-                        .mapToLong(PaymentBooks.Entry::id)
+                        .mapToLong(PaymentBooks.OutflowEntry::id)
                         .max()
                         .orElseThrow()));
     }

@@ -8,7 +8,7 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -40,14 +40,14 @@ class PaymentReadTest {
     private final List<Long> reads = new ArrayList<>();
 
     private final List<Dispute> disputes = new ArrayList<>();
-    private PaymentRead answer = shown(OnePayment.CAPTURED, null, Refunds.EXPLAINED);
+    private PaymentRead answer = shown(OnePayment.CAPTURED, null, RefundCoverage.EXPLAINED);
     private boolean losesRequests;
     private boolean refusesAsRefunded;
 
     private final DashboardProvider provider = new DashboardProvider("read-" + NUMBER.incrementAndGet()) {
         @Override
         public ProviderContract contract() {
-            return CONTRACT.with(new ProviderContract.Terms(false, true, Map.of(), true));
+            return CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), true));
         }
 
         @Override
@@ -128,7 +128,7 @@ class PaymentReadTest {
     void a_refund_that_is_listed_under_its_key_before_its_first_send_is_looked_up_instead() {
         long job = books.accept(3_000);
         provider.make(store.rows.job(job).getProviderKey(), 3_000);
-        answer = shown(OnePayment.CAPTURED, null, Refunds.INCLUDE_THIS_ONE);
+        answer = shown(OnePayment.CAPTURED, null, RefundCoverage.CONTAINS_THIS_REFUND);
 
         assertThat(List.of(turn(job), turn(job))).containsExactly("ready", "succeeded");
         assertThat(store.rows.job(job).getFirstSentAt()).isNull();
@@ -145,7 +145,7 @@ class PaymentReadTest {
 
     @Test
     void operators_overrule_only_what_they_were_shown() {
-        answer = shown(9_000, "its numbers are not confirmed", Refunds.EXPLAINED);
+        answer = shown(9_000, "its numbers are not confirmed", RefundCoverage.EXPLAINED);
         long job = books.accept(3_000);
 
         assertThat(turn(job)).isEqualTo("manual_review captured_less");
@@ -174,7 +174,7 @@ class PaymentReadTest {
 
         assertThat(turn(books.accept(3_000))).isEqualTo("ready");
         assertThat(new ProviderControls(store.transactions)
-                        .of(StoreFixture.LEDGER)
+                        .get(StoreFixture.LEDGER)
                         .pauseReason())
                 .isEqualTo("needs Disputes");
         assertThat(provider.refunds).isEmpty();
@@ -211,7 +211,7 @@ class PaymentReadTest {
         hint(new Money(2_000, "EUR"));
         answer = new PaymentRead.NoAnswer(new NotSent("busy"));
         books.lookUp();
-        answer = shown(OnePayment.CAPTURED, null, Refunds.UNEXPLAINED);
+        answer = shown(OnePayment.CAPTURED, null, RefundCoverage.UNEXPLAINED);
         books.lookUp();
         assertThat(turn(books.accept(3_000))).isEqualTo("ready");
         assertThat(books.cases()).isEmpty();
@@ -269,8 +269,8 @@ class PaymentReadTest {
         books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), total));
     }
 
-    private static PaymentRead shown(long captured, String unsupported, Refunds refunds) {
-        return new PaymentRead.Shown(new Money(captured, "EUR"), unsupported, false, refunds);
+    private static PaymentRead shown(long captured, String unsupported, RefundCoverage refunds) {
+        return new PaymentRead.Described(new Money(captured, "EUR"), unsupported, false, refunds);
     }
 
     private void sendAgain(long job) {

@@ -17,7 +17,7 @@ import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
@@ -66,8 +66,8 @@ abstract class PaymentWithAPast {
     final DashboardProvider provider = new DashboardProvider(id) {
         @Override
         public ProviderContract contract() {
-            ProviderContract contract = CONTRACT.with(new ProviderContract.Terms(true, true, Map.of(), isReadable))
-                    .with(new ProviderContract.Wire(Duration.ofSeconds(1), Duration.ofSeconds(1), 10_000));
+            ProviderContract contract = CONTRACT.with(new ProviderContract.Capabilities(true, true, Map.of(), isReadable))
+                    .with(new ProviderContract.HttpLimits(Duration.ofSeconds(1), Duration.ofSeconds(1), 10_000));
             return isReadable ? contract : contract.with(ProviderContract.LookupPromise.NONE);
         }
 
@@ -77,9 +77,9 @@ abstract class PaymentWithAPast {
         }
 
         @Override
-        public FoundPayment findPayment(String given) throws UnreadPaymentException {
+        public FoundPayment findPayment(String given) throws PaymentReadException {
             if (isDown) {
-                throw new UnreadPaymentException(new NotSent("timeout"));
+                throw new PaymentReadException(new NotSent("timeout"));
             }
             return new FoundPayment(given.equals(charge) ? id : given, euros(captured));
         }
@@ -90,7 +90,7 @@ abstract class PaymentWithAPast {
                 return new PaymentResult(new PaymentRead.NoAnswer(new NotSent("timeout")));
             }
             var result = new PaymentResult(
-                    new PaymentRead.Shown(euros(captured), null, false, PaymentRead.Refunds.EXPLAINED),
+                    new PaymentRead.Described(euros(captured), null, false, PaymentRead.RefundCoverage.EXPLAINED),
                     refunds.stream()
                             .filter(refund -> query.providerPaymentId().equals(id))
                             .map(refund -> event(refund.id, refund, refund.status, Form.FULL))
@@ -128,8 +128,8 @@ abstract class PaymentWithAPast {
         return new Money(minor, "EUR");
     }
 
-    static PaymentRequest.At at(String providerPaymentId) {
-        return new PaymentRequest.At(LEDGER, null, providerPaymentId);
+    static PaymentRequest.ProviderRef at(String providerPaymentId) {
+        return new PaymentRequest.ProviderRef(LEDGER, null, providerPaymentId);
     }
 
     PaymentRequest payment(String providerPaymentId, Money amount, EarlierRefund... history) {

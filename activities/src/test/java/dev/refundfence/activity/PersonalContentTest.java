@@ -24,7 +24,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.BatchLine;
 import dev.refundfence.store.database.RollingScan;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.store.operations.PersonalContent.Answer;
 import dev.refundfence.store.query.AuditLog;
@@ -82,7 +82,7 @@ class PersonalContentTest {
         payments.forEach(payment -> assertThat(erase(payment)).isInstanceOf(Answer.Erased.class));
 
         assertThat(columnsWithTheName()).isEmpty();
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
         Map<String, List<Object>> after = columns();
         assertThat(before.keySet())
                 .filteredOn(column -> !OF_A_PAYMENT.contains(column)
@@ -264,7 +264,7 @@ class PersonalContentTest {
                 store.standing(reviewed).version(),
                 Resolution.CONFIRM_SUCCEEDED,
                 Proposal.Details.booking("pr-" + reviewed, null),
-                new Proposal.Grounds(NAME, NAME),
+                new Proposal.Justification(NAME, NAME),
                 "ann"));
 
         RefundRequest rejected = rejected();
@@ -280,7 +280,7 @@ class PersonalContentTest {
                         Reports.webhooks(LEDGER, ACCOUNT, true),
                         new ProviderEvent(
                                 "event-1",
-                                new ProviderEvent.About(null, "outside-1"),
+                                new ProviderEvent.RefundRef(null, "outside-1"),
                                 order -> outside.outcome(),
                                 new Reply("succeeded", outside.amount(), NAME),
                                 outside));
@@ -289,10 +289,10 @@ class PersonalContentTest {
         var payment = new Subject.OfPayment(SHOP, transferred);
         desk.apply(new Proposal(
                 payment,
-                store.resolutions.standing(payment).version(),
+                store.resolutions.reviewState(payment).version(),
                 Resolution.RECORD_TRANSFER,
                 new Proposal.Details(null, 700L, null, null, null, null),
-                new Proposal.Grounds(NAME, NAME),
+                new Proposal.Justification(NAME, NAME),
                 "ann"));
 
         return List.of(
@@ -331,7 +331,7 @@ class PersonalContentTest {
         Fence fence = store.claimed(((AcceptAnswer.Accepted) store.acceptances.accept(request))
                 .refund()
                 .jobId());
-        store.calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "reason=" + NAME);
+        store.calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "reason=" + NAME);
         return fence;
     }
 

@@ -13,7 +13,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.LossyDataSource;
 import dev.refundfence.store.StoreFixture;
@@ -90,7 +90,7 @@ class ProviderCallTest {
 
     @Test
     void stall_longer_than_the_slack_between_begin_call_and_request_sends_nothing_and_says_so() {
-        assertThat(sendAfterStalling(ProviderContract.SLACK.plusNanos(1)))
+        assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY.plusNanos(1)))
                 .isEqualTo(
                         new ProviderOutcome.NotSent(StopReason.STALLED, "the worker stalled after begin-call", null));
         assertThat(provider.requests()).isEmpty();
@@ -98,7 +98,7 @@ class ProviderCallTest {
 
     @Test
     void stall_of_just_the_slack_sends() {
-        assertThat(sendAfterStalling(ProviderContract.SLACK)).isInstanceOf(Succeeded.class);
+        assertThat(sendAfterStalling(ProviderContract.MAX_START_DELAY)).isInstanceOf(Succeeded.class);
         assertThat(provider.requests()).hasSize(1);
     }
 
@@ -106,7 +106,7 @@ class ProviderCallTest {
     void time_that_begin_call_itself_takes_counts_as_a_stall() {
         Fence fence = store.held();
         try (Paused<ProviderOutcome> slow = Paused.at(PausePoint.ROW_LOCKED, () -> worker.send(fence))) {
-            worker.stalls(ProviderContract.SLACK.plusNanos(1));
+            worker.stalls(ProviderContract.MAX_START_DELAY.plusNanos(1));
             assertThat(slow.goOn())
                     .isEqualTo(new ProviderOutcome.NotSent(
                             StopReason.STALLED, "the worker stalled after begin-call", null));
@@ -135,7 +135,7 @@ class ProviderCallTest {
     @Test
     void copy_of_the_same_execution_does_not_call() {
         Fence fence = store.held();
-        try (Paused<ProviderOutcome> first = Paused.at(PausePoint.CALL_LEAVING, () -> worker.send(fence))) {
+        try (Paused<ProviderOutcome> first = Paused.at(PausePoint.BEFORE_REQUEST, () -> worker.send(fence))) {
             assertThat(worker.send(fence)).isEqualTo(new Unknown("already_begun"));
             assertThat(provider.requests()).isEmpty();
             first.goOn();
@@ -157,7 +157,7 @@ class ProviderCallTest {
     @Test
     void late_reply_of_a_superseded_holder_is_kept() {
         Fence old = store.held();
-        try (Paused<ProviderOutcome> late = Paused.at(PausePoint.REPLY_HEARD, () -> worker.send(old))) {
+        try (Paused<ProviderOutcome> late = Paused.at(PausePoint.REPLY_RECEIVED, () -> worker.send(old))) {
             store.takenOver(old);
             late.goOn();
         }
@@ -204,7 +204,7 @@ class ProviderCallTest {
 
     private static Fence withAnOldKey() {
         Fence first = store.sending();
-        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("again")));
+        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
         store.rows.changeTime(first.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 DAY");
         return store.claimed(first.jobId());
     }
@@ -244,9 +244,9 @@ class ProviderCallTest {
         ProviderControls switches = new ProviderControls(store.transactions);
         provider.answersNext(order -> FakeProvider.silence(new NotSent("rate_limited")));
         worker.send(store.held());
-        assertThat(switches.of(StoreFixture.LEDGER).sendsPaused()).isFalse();
+        assertThat(switches.get(StoreFixture.LEDGER).sendsPaused()).isFalse();
         provider.answersNext(order -> FakeProvider.silence(new NotSent(StopReason.CREDENTIALS_REFUSED)));
         worker.send(store.held());
-        assertThat(switches.of(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_refused");
+        assertThat(switches.get(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_refused");
     }
 }

@@ -15,7 +15,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal;
@@ -25,7 +25,7 @@ import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Subject;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +42,7 @@ abstract class ReadablePayment {
 
     List<Dispute> disputes = List.of();
     ProviderOutcome refusal;
-    PaymentRead answer = shown("EUR", PaymentRead.Refunds.EXPLAINED);
+    PaymentRead answer = shown("EUR", PaymentRead.RefundCoverage.EXPLAINED);
     boolean pends;
     boolean showsNoRefund;
     /** If set, every id is shown as the released rest of that payment. */
@@ -83,7 +83,7 @@ abstract class ReadablePayment {
             return CONTRACT.with(lookup)
                     .with(key)
                     .with(limits)
-                    .with(new ProviderContract.Terms(false, true, Map.of(), true));
+                    .with(new ProviderContract.Capabilities(false, true, Map.of(), true));
         }
 
         @Override
@@ -103,7 +103,7 @@ abstract class ReadablePayment {
         }
 
         @Override
-        public ProviderResult lookUp(CallOrder order, ProviderContract.Way way) {
+        public ProviderResult lookUp(CallOrder order, ProviderContract.LookupWay way) {
             ProviderResult result = super.lookUp(order, way);
             duringLookUp.run();
             return result;
@@ -115,8 +115,8 @@ abstract class ReadablePayment {
                 return silence();
             }
             if (restOf != null) {
-                var rest = new ShownRefund(id, null, restOf, THIRTY, ReportedRefund.Status.SUCCEEDED, "");
-                return new ProviderResult(new Declined("released"), null, List.of(rest.event(id, "{}")));
+                var rest = new ParsedRefund(id, null, restOf, THIRTY, ReportedRefund.Status.SUCCEEDED, "");
+                return new ProviderResult(new Declined("released"), null, List.of(rest.toEvent(id, "{}")));
             }
             ProviderResult found = showsNoRefund ? new ProviderResult(new Declined("released"), null) : super.find(id);
             if (totalSeenByFind == null) {
@@ -125,7 +125,7 @@ abstract class ReadablePayment {
             ProviderEvent told = found.reports().getFirst();
             var reply = new Reply("found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind), null);
             return ProviderResult.found(
-                    id, new ProviderEvent(told.id(), told.about(), told.meaning(), reply, told.refund()));
+                    id, new ProviderEvent(told.id(), told.refundRef(), told.outcomeFor(), reply, told.refund()));
         }
 
         @Override
@@ -134,7 +134,7 @@ abstract class ReadablePayment {
                 Refund made = make(order.providerKey().value(), order.amount().minor());
                 made.status = ReportedRefund.Status.PENDING;
                 ProviderEvent told = event(made, Form.FULL);
-                return new ProviderResult(told.meaning().apply(order), told.reply());
+                return new ProviderResult(told.outcomeFor().apply(order), told.reply());
             }
             ProviderResult result =
                     refusal == null ? super.send(order) : new ProviderResult(refusal, new Reply("400", null, "{}"));
@@ -165,8 +165,8 @@ abstract class ReadablePayment {
         return reads;
     }
 
-    static PaymentRead shown(String currency, PaymentRead.Refunds refunds) {
-        return new PaymentRead.Shown(new Money(OnePayment.CAPTURED, currency), null, false, refunds);
+    static PaymentRead shown(String currency, PaymentRead.RefundCoverage refunds) {
+        return new PaymentRead.Described(new Money(OnePayment.CAPTURED, currency), null, false, refunds);
     }
 
     long failed() {
@@ -192,7 +192,7 @@ abstract class ReadablePayment {
 
     ResolutionAnswer proposeTransfer(long job) {
         return books.resolutions.propose(
-                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.Manner.SINGLY);
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
     }
 
     void assertTransferIsRefused(long job, Obstacle obstacle) {
@@ -213,13 +213,13 @@ abstract class ReadablePayment {
 
     ResolutionAnswer decide(Resolution resolution, Outflow.Kind kind) {
         var payment = new Subject.OfPayment(SHOP, provider.name);
-        Standing standing = store.resolutions.standing(payment);
+        ReviewState standing = store.resolutions.reviewState(payment);
         long id = standing.outflows().stream()
                 .filter(entry -> entry.outflow().kind() == kind)
                 .findAny()
                 .orElseThrow()
                 .id();
-        var grounds = new Proposal.Grounds("the dashboard", "seen there");
+        var grounds = new Proposal.Justification("the dashboard", "seen there");
         return store.decide(
                 new Proposal(payment, standing.version(), resolution, ProposalDetails.ofOutflow(id), grounds, "ann"));
     }
@@ -232,10 +232,10 @@ abstract class ReadablePayment {
         var payment = new Subject.OfPayment(SHOP, provider.name);
         return new Proposal(
                 payment,
-                store.resolutions.standing(payment).version(),
+                store.resolutions.reviewState(payment).version(),
                 Resolution.RECORD_TRANSFER,
                 Details.booking(null, minor),
-                new Proposal.Grounds("the bank", "sent there"),
+                new Proposal.Justification("the bank", "sent there"),
                 "ann");
     }
 
@@ -247,13 +247,13 @@ abstract class ReadablePayment {
 
     void proposeToAcceptCases() {
         var payment = new Subject.OfPayment(SHOP, provider.name);
-        for (var open : store.resolutions.standing(payment).cases()) {
+        for (var open : store.resolutions.reviewState(payment).cases()) {
             store.decide(new Proposal(
                     payment,
-                    store.resolutions.standing(payment).version(),
+                    store.resolutions.reviewState(payment).version(),
                     Resolution.ACCEPT_DIFFERENCE,
                     ProposalDetails.ofCase(open.id()),
-                    new Proposal.Grounds("the ticket", "close enough"),
+                    new Proposal.Justification("the ticket", "close enough"),
                     "ann"));
         }
     }

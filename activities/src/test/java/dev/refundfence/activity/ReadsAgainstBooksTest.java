@@ -126,7 +126,7 @@ class ReadsAgainstBooksTest extends ReadablePayment {
         var query =
                 new PaymentQuery(books.source().provider(), provider.name, provider.name, THIRTY, null, null, THIRTY);
 
-        books.inbox.followUp(
+        books.inbox.followUpIncompleteList(
                 books.source(), query, List.of(), new PaymentHint(List.of(provider.name), new Money(0, "EUR")));
 
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");

@@ -41,7 +41,7 @@ class RegistrationsTest {
         String payment = store.payment(100, "HRK");
         RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
 
-        assertThat(register(payment, "debit-" + payment, "HRK")).isInstanceOf(RegisterAnswer.Same.class);
+        assertThat(register(payment, "debit-" + payment, "HRK")).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
         assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
     }
@@ -51,7 +51,7 @@ class RegistrationsTest {
                 .register(new PaymentRequest(
                         StoreFixture.SHOP,
                         id,
-                        new PaymentRequest.At("ledger", null, atProvider),
+                        new PaymentRequest.ProviderRef("ledger", null, atProvider),
                         new Money(100, currency)));
     }
 }

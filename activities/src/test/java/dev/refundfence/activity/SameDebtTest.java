@@ -61,7 +61,7 @@ class SameDebtTest extends ReadablePayment {
         var proposed = (ResolutionAnswer.AwaitingApproval) proposeTransfer(job);
         disputes = List.of(dispute(Dispute.Status.OPEN));
 
-        assertThat(books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.Manner.SINGLY))
+        assertThat(books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionAnswer.Refused.class);
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("card_gone");
     }
@@ -72,9 +72,9 @@ class SameDebtTest extends ReadablePayment {
 
         for (PaymentRead useless : List.of(
                 new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy")),
-                new PaymentRead.Shown(new Money(0, "EUR"), null, false, PaymentRead.Refunds.EXPLAINED),
-                shown("USD", PaymentRead.Refunds.EXPLAINED),
-                shown("EUR", PaymentRead.Refunds.UNEXPLAINED))) {
+                new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED),
+                shown("USD", PaymentRead.RefundCoverage.EXPLAINED),
+                shown("EUR", PaymentRead.RefundCoverage.UNEXPLAINED))) {
             answer = useless;
             assertTransferIsRefused(job, Obstacle.PAYMENT_UNREAD);
         }
@@ -83,14 +83,14 @@ class SameDebtTest extends ReadablePayment {
 
     @Test
     void a_recorded_transfer_counts_before_any_read_and_stays_a_case_while_the_provider_denies_the_id_or_is_silent() {
-        answer = new PaymentRead.Shown(new Money(0, "EUR"), null, false, PaymentRead.Refunds.EXPLAINED);
+        answer = new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         var proposed = (ResolutionAnswer.AwaitingApproval)
-                books.resolutions.propose(transferOf(3_000), Resolutions.Manner.SINGLY);
+                books.resolutions.propose(transferOf(3_000), Resolutions.DecisionMode.SINGLE);
         assertThat(lastQuery).isNull();
-        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.Manner.SINGLY);
+        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
 
         answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
-        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.Manner.SINGLY);
+        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
 
         assertThat(books.cases()).containsExactly("transfer_unapproved");
         assertThat(books.entries()).containsExactly("reported 3000");
@@ -105,7 +105,7 @@ class SameDebtTest extends ReadablePayment {
 
         assertThat(books.resolutions.propose(
                         store.proposal(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspect)),
-                        Resolutions.Manner.SINGLY))
+                        Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionAnswer.Refused.class);
         books.lookUp();
 
@@ -298,7 +298,7 @@ class SameDebtTest extends ReadablePayment {
         long job = failed();
         books.inbox.store(books.source(), dispute(Dispute.Status.WON));
         answer =
-                new PaymentRead.Shown(new Money(OnePayment.CAPTURED, "EUR"), null, true, PaymentRead.Refunds.EXPLAINED);
+                new PaymentRead.Described(new Money(OnePayment.CAPTURED, "EUR"), null, true, PaymentRead.RefundCoverage.EXPLAINED);
 
         assertTransferIsRefused(job, Obstacle.PAYMENT_DISPUTED);
     }
@@ -334,7 +334,7 @@ class SameDebtTest extends ReadablePayment {
 
         assertThat(books.resolutions.propose(
                         store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Details.booking("other", null)),
-                        Resolutions.Manner.SINGLY))
+                        Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
     }
 

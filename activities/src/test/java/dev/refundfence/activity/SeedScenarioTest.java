@@ -16,14 +16,14 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.LossyDataSource;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -61,7 +61,7 @@ class SeedScenarioTest {
 
     /** The send was executed, and its worker stalls before storing the reply. */
     private Paused<ProviderOutcome> stalledWithItsReply(Fence fence) {
-        return Paused.at(PausePoint.REPLY_HEARD, () -> old.send(fence));
+        return Paused.at(PausePoint.REPLY_RECEIVED, () -> old.send(fence));
     }
 
     private void isPaidOnce(Fence fence, String... heard) {
@@ -72,7 +72,7 @@ class SeedScenarioTest {
         assertThat(store.rows.bookings(fence.jobId())).isEqualTo(1);
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isZero();
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
         assertThat(store.rows.observations(fence.jobId())).containsExactly(heard);
     }
 
@@ -94,12 +94,12 @@ class SeedScenarioTest {
     }
 
     static List<Decision> everyDecision() {
-        Why why = Why.because("what a zombie thinks");
+        Explanation why = Explanation.because("what a zombie thinks");
         return List.of(
                 new Decision.Complete("pr-of-a-zombie"),
                 new Decision.Reschedule(NextAction.SEND, Duration.ZERO, why),
                 new Decision.Fail("declined"),
-                new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why));
+                new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, why));
     }
 
     /** See docs/explanation/fencing.md, "The zombie": this one wakes before its request has left. */

@@ -250,13 +250,13 @@ class TwoPayoutsTest extends ReadablePayment {
         String other = "other-" + provider.name;
         new PaymentIntake(books.transactions)
                 .register(new Payment(
-                        StoreFixture.SHOP, other, new Payment.At(StoreFixture.LEDGER, provider.name, other), THIRTY));
+                        StoreFixture.SHOP, other, new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, other), THIRTY));
         apply(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(other, null));
 
         var told = new ReportedRefund(other, List.of(other), new Money(2_000, "EUR"), Status.SUCCEEDED);
         books.tell(new ProviderEvent(
                 other,
-                new ProviderEvent.About(null, other),
+                new ProviderEvent.RefundRef(null, other),
                 order -> told.outcome(),
                 new Reply("succeeded", told.amount(), "{}"),
                 told));
@@ -309,10 +309,10 @@ class TwoPayoutsTest extends ReadablePayment {
         return suspect(job, entry -> entry.outflow().reference().equals(reference));
     }
 
-    private Details suspect(long job, Predicate<PaymentBooks.Entry> which) {
+    private Details suspect(long job, Predicate<PaymentBooks.OutflowEntry> which) {
         return ProposalDetails.ofOutflow(store.standing(job).suspects().stream()
                 .filter(which)
-                .mapToLong(PaymentBooks.Entry::id)
+                .mapToLong(PaymentBooks.OutflowEntry::id)
                 .findAny()
                 .orElseThrow());
     }

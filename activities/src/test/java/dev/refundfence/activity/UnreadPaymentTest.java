@@ -7,7 +7,7 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
@@ -31,7 +31,7 @@ class UnreadPaymentTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
     private final StoreFixture store = StoreFixture.shared();
-    private List<Way> ways = List.of(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT);
+    private List<LookupWay> ways = List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT);
     private boolean refuses;
     private int reads;
 
@@ -107,7 +107,7 @@ class UnreadPaymentTest {
     })
     void a_line_without_a_payment_stops_a_send_of_its_amount_until_we_know_whose_it_is(
             boolean lists, boolean real, String end) {
-        ways = lists ? ways : List.of(Way.PROVIDER_ID);
+        ways = lists ? ways : List.of(LookupWay.PROVIDER_ID);
         String id = real ? provider.make(null, 3_000).id : "re-false-" + provider.name;
         books.importLine(new ReportedRefund(id, List.of(), new Money(3_000, "EUR"), Status.SUCCEEDED));
 
@@ -125,7 +125,7 @@ class UnreadPaymentTest {
 
     @Test
     void without_a_list_a_retry_waits_for_a_line_of_any_amount() {
-        ways = List.of(Way.PROVIDER_ID);
+        ways = List.of(LookupWay.PROVIDER_ID);
         books.accept(10_001);
         books.importLine(new ReportedRefund(
                 provider.make(null, 2_500).id, List.of(), new Money(2_500, "EUR"), Status.SUCCEEDED));
@@ -140,7 +140,7 @@ class UnreadPaymentTest {
         store.paymentIntake.register(new Payment(
                 StoreFixture.SHOP,
                 payment,
-                new Payment.At(StoreFixture.LEDGER, provider.name, payment),
+                new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, payment),
                 new Money(OnePayment.CAPTURED, "EUR")));
         books.accept(10_001);
         var unsent = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(payment, 3_000));

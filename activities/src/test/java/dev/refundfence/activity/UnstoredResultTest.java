@@ -67,7 +67,7 @@ class UnstoredResultTest {
                 .isEqualTo(RECONCILE);
         worker.news.clear();
         line.refuseConnections(0);
-        assertThat(worker.news.poll(1, TimeUnit.MINUTES)).isInstanceOf(MetricEvent.Observed.class);
+        assertThat(worker.news.poll(1, TimeUnit.MINUTES)).isInstanceOf(MetricEvent.EvidenceStored.class);
         assertThat(store.rows.unread(fence.jobId())).hasSize(1);
     }
 

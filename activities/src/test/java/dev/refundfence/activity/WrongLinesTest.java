@@ -79,11 +79,11 @@ class WrongLinesTest extends ReadablePayment {
                 .isInstanceOf(ResolutionAnswer.Applied.class);
 
         var files = new SettlementFiles(books.transactions);
-        SettlementFile file = files.begin(
+        SettlementFile file = files.beginUpload(
                 new SettlementFile.Content(
                         LEDGER, provider.name, "0".repeat(64), "plain", "day.csv", 1, null, null, null, null),
                 "ann");
-        files.add(
+        files.addLines(
                 file.id(),
                 0,
                 List.of(new SettlementLine(
@@ -137,7 +137,7 @@ class WrongLinesTest extends ReadablePayment {
 
     private void register(String payment) {
         store.paymentIntake.register(new Payment(
-                SHOP, payment, new Payment.At(LEDGER, provider.name, payment), new Money(OnePayment.CAPTURED, "EUR")));
+                SHOP, payment, new Payment.ProviderRef(LEDGER, provider.name, payment), new Money(OnePayment.CAPTURED, "EUR")));
     }
 
     /** What stops the payment's sends until a call, which is due, has answered: the kinds of its outflows, and a read. */

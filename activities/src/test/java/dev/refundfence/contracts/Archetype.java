@@ -5,43 +5,43 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Typical kinds of provider. Whatever a kind does not set is as in {@link ProviderContract#SILENT}. */
+/** Typical kinds of provider. Whatever a kind does not set is as in {@link ProviderContract#NO_GUARANTEES}. */
 public enum Archetype {
     REPLAYS_EVERY_ANSWER(
             "a key that replays every answer",
             key(Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER)
-                    .with(soon(Way.PROVIDER_ID, Way.MERCHANT_REFERENCE))
+                    .with(soon(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE))
                     .with(terms(false))),
     STORES_NO_REFUSALS(
             "a key that does not store refusals",
             key(Duration.ofHours(24), Resend.REPLAYS_ACCEPTED)
-                    .with(soon(Way.PROVIDER_ID, Way.MERCHANT_REFERENCE))
+                    .with(soon(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE))
                     .with(terms(false))),
     EXECUTES_FAILED_AGAIN(
             "a key under which a failed refund is executed again",
             key(Duration.ofDays(365), Resend.EXECUTES_FAILED_AGAIN)
-                    .with(soon(Way.MERCHANT_REFERENCE, Way.LIST_BY_PAYMENT))
+                    .with(soon(LookupWay.MERCHANT_REFERENCE, LookupWay.LIST_BY_PAYMENT))
                     .with(terms(false))),
     SHORT_KEY_LIFE(
             "a short key life",
             key(Duration.ofHours(2), Resend.REPLAYS_ACCEPTED)
-                    .with(soon(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT))
+                    .with(soon(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT))
                     .with(terms(false))),
     LISTS_ONLY_AND_LATE(
             "look-up by list only, and late; the key's life is not published",
             key(Duration.ZERO, Resend.REPLAYS_ACCEPTED)
-                    .with(LookupPromise.by(Way.LIST_BY_PAYMENT))
+                    .with(LookupPromise.by(LookupWay.LIST_BY_PAYMENT))
                     .with(terms(false))),
     WEBHOOK_ONLY(
             "reports results by webhook only",
             key(Duration.ofDays(31), Resend.REPLAYS_ACCEPTED).with(terms(true))),
-    NEITHER_KEY_NOR_LOOK_UP("neither key nor look-up", ProviderContract.SILENT),
+    NEITHER_KEY_NOR_LOOK_UP("neither key nor look-up", ProviderContract.NO_GUARANTEES),
     RETURNS("refunds may be returned", REPLAYS_EVERY_ANSWER.contract);
 
     private final String description;
@@ -63,14 +63,14 @@ public enum Archetype {
     }
 
     private static ProviderContract key(Duration life, Resend resend) {
-        return ProviderContract.SILENT.with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 45, life, resend));
+        return ProviderContract.NO_GUARANTEES.with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 45, life, resend));
     }
 
-    private static LookupPromise soon(Way... ways) {
+    private static LookupPromise soon(LookupWay... ways) {
         return new LookupPromise(List.of(ways), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 3);
     }
 
-    private static Terms terms(boolean webhookIsProof) {
-        return new Terms(webhookIsProof, true, Map.of());
+    private static Capabilities terms(boolean webhookIsProof) {
+        return new Capabilities(webhookIsProof, true, Map.of());
     }
 }

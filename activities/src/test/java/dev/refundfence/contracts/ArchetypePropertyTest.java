@@ -101,7 +101,7 @@ class ArchetypePropertyTest {
                 case Decision.Complete complete -> assertThat(movements).isEqualTo(1);
                 case Decision.Fail refusal ->
                     assertThat(provider.isStillMoved()).isFalse();
-                case Decision.Review review -> assertThat(review.why().text()).isNotEmpty();
+                case Decision.ManualReview review -> assertThat(review.why().text()).isNotEmpty();
                 case Reschedule next -> fail("not the end: " + next);
             }
         }
@@ -121,7 +121,7 @@ class ArchetypePropertyTest {
                 // The worker died before its call, so the takeover looks the refund up.
                 history.claimed(action, now);
                 now = now.plusSeconds(30);
-                return new Reschedule(RECONCILE, Duration.ZERO, Decision.Why.because("taken over"));
+                return new Reschedule(RECONCILE, Duration.ZERO, Decision.Explanation.because("taken over"));
             }
             ProviderOutcome current = exchange(action);
             List<Observation> evidence = new ArrayList<>(heard);
@@ -170,7 +170,7 @@ class ArchetypePropertyTest {
         }
 
         static boolean isProofOfSuccess(Observation observation) {
-            return observation.verified() && observation.outcome() instanceof Succeeded;
+            return observation.isProof() && observation.outcome() instanceof Succeeded;
         }
     }
 }

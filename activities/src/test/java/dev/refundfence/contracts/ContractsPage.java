@@ -35,8 +35,8 @@ public final class ContractsPage {
 
     private static Map<String, ProviderContract> shipped() {
         Map<String, ProviderContract> all = new LinkedHashMap<>();
-        all.put("ledger", LedgerContract.USUAL);
-        all.put("stripe", StripeContract.USUAL);
+        all.put("ledger", LedgerContract.DEFAULT);
+        all.put("stripe", StripeContract.DEFAULT);
         all.put("adyen", new AdyenProvider().contract());
         all.put("paypal", new PayPalProvider().contract());
         all.put("mollie", new MollieProvider().contract());
@@ -96,11 +96,11 @@ public final class ContractsPage {
 
     private static String table() {
         Map<String, Map<String, String>> columns = new LinkedHashMap<>();
-        columns.put("silent", promises(ProviderContract.SILENT));
+        columns.put("silent", promises(ProviderContract.NO_GUARANTEES));
         SHIPPED.forEach((type, contract) -> columns.put(type, promises(contract)));
         String head = row("promise", columns.keySet().stream()) + "\n" + "|---".repeat(columns.size() + 1) + "|\n";
         return head
-                + promises(ProviderContract.SILENT).keySet().stream()
+                + promises(ProviderContract.NO_GUARANTEES).keySet().stream()
                         .map(promise -> row(
                                 "`" + promise + "`", columns.values().stream().map(column -> column.get(promise))))
                         .collect(Collectors.joining("\n"));
@@ -144,18 +144,18 @@ public final class ContractsPage {
                 words(contract.timeLimits().pollingWithWebhooks().stream().map(Durations::time)));
         all.put("pending-for", Durations.time(contract.timeLimits().pendingFor()));
         all.put("unknown-for", Durations.time(contract.timeLimits().unknownFor()));
-        all.put("connect-timeout", Durations.time(contract.wire().connect()));
-        all.put("read-timeout", Durations.time(contract.wire().read()));
+        all.put("connect-timeout", Durations.time(contract.httpLimits().connectTimeout()));
+        all.put("read-timeout", Durations.time(contract.httpLimits().readTimeout()));
         all.put(
                 "calls-per-second",
-                BigDecimal.valueOf(contract.wire().callsPerSecond())
+                BigDecimal.valueOf(contract.httpLimits().callsPerSecond())
                         .stripTrailingZeros()
                         .toPlainString());
-        all.put("webhook-is-proof", contract.terms().webhookIsProof() ? "yes" : "no, a look-up must confirm it");
-        all.put("partial", contract.terms().partial() ? "yes" : "no, whole payments only");
-        all.put("exponents", exponents(contract.terms().exponents()));
-        all.put("reads-payment", contract.terms().readsPayment() ? "yes, before each send" : "no");
-        if (contract.goesByDifference()) {
+        all.put("webhook-is-proof", contract.capabilities().webhookIsProof() ? "yes" : "no, a look-up must confirm it");
+        all.put("partial", contract.capabilities().partialRefunds() ? "yes" : "no, whole payments only");
+        all.put("exponents", exponents(contract.capabilities().exponents()));
+        all.put("reads-payment", contract.capabilities().readsPayment() ? "yes, before each send" : "no");
+        if (contract.looksUpByDifference()) {
             all.put("no-sends", Objects.toString(contract.account().noSends(), "none"));
         }
         return all;

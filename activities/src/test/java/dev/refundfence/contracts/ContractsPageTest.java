@@ -58,7 +58,7 @@ class ContractsPageTest {
     @Test
     void the_page_leaves_no_promise_out() {
         // The terms of the account are on the pages of the providers that have any.
-        assertThat(ContractsPage.promises(ProviderContract.SILENT))
+        assertThat(ContractsPage.promises(ProviderContract.NO_GUARANTEES))
                 .hasSize(leaves(ProviderContract.class) - leaves(AccountTerms.class));
     }
 

@@ -48,7 +48,7 @@ final class History {
                 firstSentAt,
                 calls,
                 null,
-                new DatabaseTrust(DatabaseTrust.Check.PASSED, false, null, null, null),
+                new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
                 ClaimFacts.waitBefore(calls));
     }

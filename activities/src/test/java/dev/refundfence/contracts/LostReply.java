@@ -2,13 +2,13 @@ package dev.refundfence.contracts;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Reschedule;
-import dev.refundfence.rules.Decision.Review;
+import dev.refundfence.rules.Decision.ManualReview;
 import dev.refundfence.rules.RefundFacts.Call;
 import dev.refundfence.rules.RefundPolicy;
 import java.time.Duration;
@@ -26,14 +26,14 @@ final class LostReply {
     private static final Instant START = Instant.EPOCH;
 
     private final ProviderContract contract;
-    private final Optional<Way> way;
+    private final Optional<LookupWay> way;
     private final History history = new History();
-    private final Review end;
+    private final ManualReview end;
     private Instant now = START;
 
     private LostReply(ProviderContract contract) {
         this.contract = contract;
-        this.way = contract.lookup().way(false);
+        this.way = contract.lookup().bestWay(false);
         this.end = play();
     }
 
@@ -41,7 +41,7 @@ final class LostReply {
         return new LostReply(contract).describe();
     }
 
-    private Review play() {
+    private ManualReview play() {
         NextAction action = NextAction.SEND;
         while (true) {
             ProviderOutcome outcome = action == NextAction.RECONCILE && way.isPresent()
@@ -50,7 +50,7 @@ final class LostReply {
             history.called(action, now, outcome.word());
             Decision decision = RefundPolicy.decide(history.facts(), outcome, contract, now);
             switch (decision) {
-                case Review review -> {
+                case ManualReview review -> {
                     return review;
                 }
                 case Reschedule next -> {
@@ -69,7 +69,7 @@ final class LostReply {
     }
 
     private String lookUps() {
-        String webhook = contract.terms().webhookIsProof() ? "an authentic webhook is proof" : "";
+        String webhook = contract.capabilities().webhookIsProof() ? "an authentic webhook is proof" : "";
         if (way.isEmpty()) {
             return webhook.isEmpty() ? "no look-up" : "no look-up, " + webhook;
         }

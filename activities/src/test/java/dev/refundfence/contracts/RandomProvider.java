@@ -73,8 +73,8 @@ final class RandomProvider {
 
     ProviderOutcome lookUp(Instant now) {
         arrivals(now);
-        boolean idKnown = events.stream().anyMatch(Observation::verified);
-        if (contract.lookup().way(idKnown).isEmpty()) {
+        boolean idKnown = events.stream().anyMatch(Observation::isProof);
+        if (contract.lookup().bestWay(idKnown).isEmpty()) {
             return new Unknown("nothing to ask with");
         }
         return switch (random.nextInt(8)) {
@@ -89,7 +89,7 @@ final class RandomProvider {
         arrivals(now);
         if (!made.isEmpty() && random.nextInt(4) == 0) {
             Made refund = made.get(random.nextInt(made.size()));
-            events.add(History.observation(status(refund, now), contract.terms().webhookIsProof()));
+            events.add(History.observation(status(refund, now), contract.capabilities().webhookIsProof()));
         }
         if (random.nextInt(8) == 0) {
             events.add(falseHint());

@@ -1,7 +1,7 @@
 package dev.refundfence.model;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 
 /** Steps of a claim or takeover, including a COMMIT that is not acknowledged. */
 final class ClaimSteps {
@@ -119,7 +119,7 @@ final class ClaimSteps {
     private static void grant(World world, int id, ClaimKind kind) {
         Job job = world.job;
         if (job.claimId != 0) {
-            world.rows[job.attempt].endedAs = Cause.TAKEN_OVER.word();
+            world.rows[job.attempt].endedAs = TransitionCause.TAKEN_OVER.word();
             world.rows[job.attempt].needsLookUp = false;
         }
         job.attempt++;

@@ -222,7 +222,7 @@ record DifferenceModel(Set<Rule> rules, Declaration declaration, int captured) i
         Refund refund = state.refunds.get(number);
         boolean isOursAlone =
                 !rules.contains(Rule.NEEDS_DECLARATION) || (declaration != Declaration.OFF && !state.lapsed);
-        ProviderOutcome outcome = DifferenceRules.judge(
+        ProviderOutcome outcome = DifferenceRules.inferOutcome(
                 new DifferenceRules.Send(
                         refund.baseline,
                         1,
@@ -230,7 +230,7 @@ record DifferenceModel(Set<Rule> rules, Declaration declaration, int captured) i
                         false,
                         true,
                         "local"),
-                new DifferenceRules.Read(read, captured, Map.of(), isOursAlone));
+                new DifferenceRules.PaymentAfterSend(read, captured, Map.of(), isOursAlone));
         String shows = "a read shows " + read.minor() + ", and " + name(number);
         if (outcome instanceof ProviderOutcome.Succeeded) {
             choices.step(() -> shows + " is booked", next -> {

@@ -70,7 +70,7 @@ final class WriteSteps {
         world.trace.add(
                 i,
                 () -> new Operation.StoreResult(worker.holder(), worker.outcome),
-                () -> row.result.isEvidence() ? "SEEN_BEFORE" : timing);
+                () -> row.result.isEvidence() ? "DUPLICATE" : timing);
         if (row.result == CallOutcome.NONE && worker.outcome != CallOutcome.UNKNOWN) {
             row.result = worker.outcome;
             if (row.result.isEvidence() && late) {

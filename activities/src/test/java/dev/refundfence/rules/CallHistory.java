@@ -99,7 +99,7 @@ record CallHistory(List<Call> calls) {
                 firstSentAt,
                 calls,
                 pauseChangedAt,
-                new DatabaseTrust(DatabaseTrust.Check.PASSED, false, null, null, null),
+                new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
                 ClaimFacts.waitBefore(calls));
     }

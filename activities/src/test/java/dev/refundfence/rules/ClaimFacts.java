@@ -20,7 +20,7 @@ public final class ClaimFacts {
         boolean hasOpenSend = false;
         for (RefundFacts.Call call : calls.subList(0, calls.size() - 1)) {
             hasOpenSend |= call.isOpenSend();
-            wait = Wait.after(wait, call, hasOpenSend);
+            wait = Wait.afterCall(wait, call, hasOpenSend);
         }
         return wait;
     }
@@ -56,22 +56,22 @@ public final class ClaimFacts {
                 List.of(unsent(1, 1, now)),
                 List.of(),
                 List.of(),
-                new PaymentBooks.Summed(0, bookedMinor),
-                PaymentBooks.Read.NOT_NEEDED);
+                new PaymentBooks.SummedRefunds(0, bookedMinor),
+                PaymentBooks.ReadState.NOT_NEEDED);
         var history = new RefundFacts(
                 NextAction.SEND,
                 null,
                 List.of(),
                 null,
-                new DatabaseTrust(DatabaseTrust.Check.PASSED, false, null, null, null),
+                new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
                 null);
-        return SendRules.stop(new SendFacts(
+        return SendRules.findStop(new SendFacts(
                 now,
                 Contracts.BY_DIFFERENCE,
                 null,
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
                 new SendFacts.Refund(1, history, false, false, false, Set.of(), false),
-                new SendFacts.Payment(books, false, SendFacts.Unplaced.NONE, new PaymentRead.Shown(captured, total))));
+                new SendFacts.Payment(books, false, SendFacts.RefundWithoutPayment.NONE, new PaymentRead.Described(captured, total))));
     }
 }

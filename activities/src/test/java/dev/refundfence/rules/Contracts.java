@@ -5,10 +5,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +24,11 @@ public final class Contracts {
     static final Duration PENDING_FOR = Duration.ofDays(7);
     static final List<Duration> POLLING = List.of(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofHours(1));
 
-    static final LookupPromise LOOKUP = new LookupPromise(List.of(Way.MERCHANT_REFERENCE), VISIBILITY, 2, SPAN, 3);
+    static final LookupPromise LOOKUP = new LookupPromise(List.of(LookupWay.MERCHANT_REFERENCE), VISIBILITY, 2, SPAN, 3);
     static final TimeLimits TIME_LIMITS = new TimeLimits(IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR);
-    static final Wire WIRE = new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 10);
+    static final HttpLimits WIRE = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 10);
 
-    static final Terms TERMS = new Terms(false, true, Map.of());
+    static final Capabilities TERMS = new Capabilities(false, true, Map.of());
 
     /** Accepted requests are replayed for a day; two not-founds five minutes apart confirm absence. */
     static final ProviderContract USUAL = resending(Resend.REPLAYS_ACCEPTED);
@@ -40,12 +40,12 @@ public final class Contracts {
     static final ProviderContract WITHOUT_LOOK_UP = USUAL.with(LookupPromise.NONE);
 
     /** Look-up by the provider's id only, which is unknown after a lost reply. */
-    static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(Way.PROVIDER_ID));
+    static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(LookupWay.PROVIDER_ID));
 
     /** No key, and only the payment's total can be read. */
     public static final ProviderContract BY_DIFFERENCE = resending(Resend.NO_PROMISE)
-            .with(new Terms(false, true, Map.of(), true))
-            .with(new LookupPromise(List.of(Way.DIFFERENCE), VISIBILITY, 2, SPAN, 1));
+            .with(new Capabilities(false, true, Map.of(), true))
+            .with(new LookupPromise(List.of(LookupWay.DIFFERENCE), VISIBILITY, 2, SPAN, 1));
 
     private Contracts() {}
 

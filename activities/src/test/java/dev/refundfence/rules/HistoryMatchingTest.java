@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.rules.HistoryMatching.Known;
+import dev.refundfence.rules.HistoryMatching.KnownRefund;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,21 +21,21 @@ class HistoryMatchingTest {
     }
 
     /** Of a provider that lists all refunds. */
-    private static Known listed(String id, int days) {
-        return new Known(id, true, FIFTEEN, true, daysLater(days), null, true);
+    private static KnownRefund listed(String id, int days) {
+        return new KnownRefund(id, true, FIFTEEN, true, daysLater(days), null, true);
     }
 
     private static EarlierRefund of(Instant at) {
         return new EarlierRefund(1_500, at, null, null);
     }
 
-    private static Map<Integer, Known> match(List<EarlierRefund> declared, Known... known) {
+    private static Map<Integer, KnownRefund> match(List<EarlierRefund> declared, KnownRefund... known) {
         return HistoryMatching.match(declared, "EUR", List.of(known));
     }
 
     @Test
     void an_id_decides_whatever_the_amount_and_the_date() {
-        Known known = listed("re_1", 100);
+        KnownRefund known = listed("re_1", 100);
 
         assertThat(match(List.of(of(null), new EarlierRefund(1, JUNE_3, "re_1", null)), known))
                 .isEqualTo(Map.of(1, known));
@@ -62,21 +62,21 @@ class HistoryMatchingTest {
 
     @Test
     void a_refund_with_a_date_chooses_before_one_without() {
-        Known older = listed("re_1", 0);
-        Known newer = listed("re_2", 30);
+        KnownRefund older = listed("re_1", 0);
+        KnownRefund newer = listed("re_2", 30);
 
         assertThat(match(List.of(of(null), of(JUNE_3)), older, newer)).isEqualTo(Map.of(0, newer, 1, older));
     }
 
     @Test
     void an_amount_alone_does_not_identify_a_refund_that_only_a_webhook_has_shown() {
-        assertThat(match(List.of(of(null)), new Known("re_1", true, FIFTEEN, true, JUNE_3, null, false)))
+        assertThat(match(List.of(of(null)), new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, null, false)))
                 .isEmpty();
     }
 
     @Test
     void two_keys_are_two_refunds() {
-        var known = new Known("re_1", true, FIFTEEN, true, JUNE_3, "return-1", true);
+        var known = new KnownRefund("re_1", true, FIFTEEN, true, JUNE_3, "return-1", true);
 
         assertThat(match(List.of(new EarlierRefund(1_500, JUNE_3, null, "return-2")), known))
                 .isEmpty();
@@ -86,7 +86,7 @@ class HistoryMatchingTest {
 
     @Test
     void a_failed_refund_is_not_taken_for_one_that_was_paid() {
-        assertThat(match(List.of(of(JUNE_3)), new Known("re_1", true, FIFTEEN, false, JUNE_3, null, true)))
+        assertThat(match(List.of(of(JUNE_3)), new KnownRefund("re_1", true, FIFTEEN, false, JUNE_3, null, true)))
                 .isEmpty();
     }
 }

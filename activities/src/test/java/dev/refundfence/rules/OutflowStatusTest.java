@@ -15,10 +15,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,28 +41,28 @@ class OutflowStatusTest {
     /** Two denials refute, 30 seconds apart and from 5 seconds after the hint. A doubt may last a day. */
     private static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER),
-            new LookupPromise(List.of(Way.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
+            new LookupPromise(List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
             new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofSeconds(5), Duration.ofHours(1)),
                     Duration.ofDays(7),
                     Duration.ofDays(1)),
-            new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
-            new Terms(false, true, Map.of()));
+            new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
+            new Capabilities(false, true, Map.of()));
 
     private static final OutflowStatus PAID = NONE.afterProof(SUCCEEDED, false, true, START);
     private static final OutflowStatus CAME_BACK = PAID.afterProof(FAILED, false, true, START);
-    private static final OutflowStatus IN_A_FILE = NONE.hinted(SUCCEEDED, true, true, START);
-    private static final OutflowStatus IN_A_WEBHOOK = NONE.hinted(SUCCEEDED, false, true, START);
+    private static final OutflowStatus IN_A_FILE = NONE.afterHint(SUCCEEDED, true, true, START);
+    private static final OutflowStatus IN_A_WEBHOOK = NONE.afterHint(SUCCEEDED, false, true, START);
 
     @Test
     void a_second_failure_beats_operators_who_booked_a_refund_that_was_reported_as_executed_again() {
         OutflowStatus booked = OutflowStatus.NONE
                 .afterProof(Status.FAILED, true, false, START)
-                .hinted(Status.SUCCEEDED, false, false, START)
-                .booked(START);
+                .afterHint(Status.SUCCEEDED, false, false, START)
+                .afterOperatorBooking(START);
 
-        assertThat(booked.shown(Status.FAILED, false, CONTRACT, NEXT_DAY).state())
+        assertThat(booked.afterFound(Status.FAILED, false, CONTRACT, NEXT_DAY).state())
                 .isEqualTo(Outflow.State.REVERSED);
     }
 
@@ -88,7 +88,7 @@ class OutflowStatusTest {
                 .isNotEmpty()
                 .allSatisfy(status -> {
                     assertThat(status.needsLookUp()).isTrue();
-                    assertThat(status.unanswered(CONTRACT, NEXT_DAY).isOverdue())
+                    assertThat(status.afterUnansweredLookUp(CONTRACT, NEXT_DAY).isOverdue())
                             .isTrue();
                 });
     }
@@ -96,33 +96,33 @@ class OutflowStatusTest {
     @ParameterizedTest
     @EnumSource(names = {"SUCCEEDED", "PENDING", "UNKNOWN"})
     void a_hint_that_money_may_have_left_counts(Status says) {
-        assertThat(NONE.hinted(says, false, true, START).state()).isEqualTo(REPORTED);
+        assertThat(NONE.afterHint(says, false, true, START).state()).isEqualTo(REPORTED);
     }
 
     @Test
     void a_hint_that_agrees_with_the_books_needs_no_look_up() {
-        assertThat(PAID.hinted(SUCCEEDED, false, true, START)).isEqualTo(PAID);
-        assertThat(CAME_BACK.hinted(FAILED, false, true, START)).isEqualTo(CAME_BACK);
+        assertThat(PAID.afterHint(SUCCEEDED, false, true, START)).isEqualTo(PAID);
+        assertThat(CAME_BACK.afterHint(FAILED, false, true, START)).isEqualTo(CAME_BACK);
     }
 
     @Test
     void a_hint_that_a_proven_success_is_pending_again_outlasts_an_older_proof_and_becomes_a_case() {
-        OutflowStatus doubted = PAID.hinted(PENDING, false, true, START);
+        OutflowStatus doubted = PAID.afterHint(PENDING, false, true, START);
 
         assertThat(doubted.needsLookUp()).isTrue();
-        assertThat(doubted.shown(PENDING, true, CONTRACT, START).proven()).isEqualTo(PENDING);
-        assertThat(doubted.shown(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
-        assertThat(doubted.afterProof(SUCCEEDED, false, true, START).isInDoubt()).isTrue();
-        assertThat(doubted.unanswered(CONTRACT, NEXT_DAY).isOverdue()).isTrue();
-        assertThat(doubted.unanswered(ProviderContract.SILENT, NEXT_DAY)).isEqualTo(PAID);
+        assertThat(doubted.afterFound(PENDING, true, CONTRACT, START).proven()).isEqualTo(PENDING);
+        assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
+        assertThat(doubted.afterProof(SUCCEEDED, false, true, START).hasContradictingHint()).isTrue();
+        assertThat(doubted.afterUnansweredLookUp(CONTRACT, NEXT_DAY).isOverdue()).isTrue();
+        assertThat(doubted.afterUnansweredLookUp(ProviderContract.NO_GUARANTEES, NEXT_DAY)).isEqualTo(PAID);
     }
 
     @Test
     void a_hint_of_a_failure_is_kept_for_a_success_that_arrives_after_it() {
-        OutflowStatus early = NONE.hinted(FAILED, false, true, START);
+        OutflowStatus early = NONE.afterHint(FAILED, false, true, START);
         assertThat(early.needsLookUp()).isFalse();
 
-        OutflowStatus after = early.hinted(SUCCEEDED, false, true, START).afterProof(SUCCEEDED, false, true, START);
+        OutflowStatus after = early.afterHint(SUCCEEDED, false, true, START).afterProof(SUCCEEDED, false, true, START);
 
         assertThat(after.state()).isEqualTo(CONFIRMED);
         assertThat(after.needsLookUp()).isTrue();
@@ -133,12 +133,12 @@ class OutflowStatusTest {
         assertThat(CAME_BACK.state()).isEqualTo(REVERSED);
         assertThat(CAME_BACK.afterProof(SUCCEEDED, true, true, START)).isEqualTo(CAME_BACK);
 
-        OutflowStatus doubted = CAME_BACK.hinted(SUCCEEDED, false, true, START);
+        OutflowStatus doubted = CAME_BACK.afterHint(SUCCEEDED, false, true, START);
         assertThat(doubted.state()).isEqualTo(REVERSED);
-        assertThat(doubted.shown(SUCCEEDED, true, CONTRACT, START.plusSeconds(4))
+        assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(4))
                         .state())
                 .isEqualTo(REVERSED);
-        assertThat(doubted.shown(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
+        assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
                         .state())
                 .isEqualTo(Outflow.State.CONFIRMED);
     }
@@ -150,7 +150,7 @@ class OutflowStatusTest {
 
         OutflowStatus doubted = PAID.afterProof(FAILED, false, false, START);
         assertThat(doubted.state()).isEqualTo(CONFIRMED);
-        assertThat(doubted.shown(FAILED, false, CONTRACT, START)).isEqualTo(CAME_BACK);
+        assertThat(doubted.afterFound(FAILED, false, CONTRACT, START)).isEqualTo(CAME_BACK);
     }
 
     @Test
@@ -165,19 +165,19 @@ class OutflowStatusTest {
 
     @Test
     void only_a_look_up_that_began_after_a_reported_change_answers_it() {
-        OutflowStatus changed = PAID.hinted(UNKNOWN, false, true, START);
+        OutflowStatus changed = PAID.afterHint(UNKNOWN, false, true, START);
 
         assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookUp()).isTrue();
-        assertThat(changed.shown(UNKNOWN, true, CONTRACT, START).needsLookUp()).isTrue();
-        assertThat(changed.shown(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
+        assertThat(changed.afterFound(UNKNOWN, true, CONTRACT, START).needsLookUp()).isTrue();
+        assertThat(changed.afterFound(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
     }
 
     @ParameterizedTest
     @CsvSource({"5, 35, REVERSED", "4, 35, REPORTED", "5, 34, REPORTED"})
     void denials_refute_a_file_as_the_contract_counts_them(int first, int second, Outflow.State state) {
         OutflowStatus after = IN_A_FILE
-                .notFound(true, CONTRACT, START.plusSeconds(first))
-                .notFound(true, CONTRACT, START.plusSeconds(second));
+                .afterNotFound(true, CONTRACT, START.plusSeconds(first))
+                .afterNotFound(true, CONTRACT, START.plusSeconds(second));
 
         assertThat(after.state()).isEqualTo(state);
     }
@@ -185,17 +185,17 @@ class OutflowStatusTest {
     @Test
     void denials_do_not_refute_the_providers_own_word() {
         OutflowStatus denied = IN_A_WEBHOOK
-                .notFound(false, CONTRACT, START.plusSeconds(5))
-                .notFound(false, CONTRACT, NEXT_DAY.minusSeconds(1));
+                .afterNotFound(false, CONTRACT, START.plusSeconds(5))
+                .afterNotFound(false, CONTRACT, NEXT_DAY.minusSeconds(1));
 
         assertThat(denied).isEqualTo(IN_A_WEBHOOK);
-        assertThat(denied.notFound(false, CONTRACT, NEXT_DAY).isOverdue()).isTrue();
+        assertThat(denied.afterNotFound(false, CONTRACT, NEXT_DAY).isOverdue()).isTrue();
     }
 
     @Test
     void look_ups_that_show_the_success_refute_a_files_return_and_leave_the_providers_to_people() {
-        OutflowStatus byFile = shownTwice(PAID.hinted(FAILED, true, true, START));
-        OutflowStatus byProvider = shownTwice(PAID.hinted(FAILED, false, true, START));
+        OutflowStatus byFile = shownTwice(PAID.afterHint(FAILED, true, true, START));
+        OutflowStatus byProvider = shownTwice(PAID.afterHint(FAILED, false, true, START));
 
         assertThat(byFile).isEqualTo(PAID);
         assertThat(byProvider.state()).isEqualTo(CONFIRMED);
@@ -204,49 +204,49 @@ class OutflowStatusTest {
 
     @Test
     void a_dismissal_stands_until_the_provider_says_something_new() {
-        OutflowStatus dismissed = NONE.afterProof(PENDING, false, true, START).overruledAs(REVERSED);
+        OutflowStatus dismissed = NONE.afterProof(PENDING, false, true, START).afterOperatorDecision(REVERSED);
 
-        assertThat(dismissed.hinted(SUCCEEDED, true, true, START).state()).isEqualTo(REVERSED);
-        assertThat(dismissed.hinted(PENDING, false, true, START).state()).isEqualTo(REVERSED);
-        assertThat(dismissed.hinted(SUCCEEDED, false, true, START).state()).isEqualTo(REPORTED);
+        assertThat(dismissed.afterHint(SUCCEEDED, true, true, START).state()).isEqualTo(REVERSED);
+        assertThat(dismissed.afterHint(PENDING, false, true, START).state()).isEqualTo(REVERSED);
+        assertThat(dismissed.afterHint(SUCCEEDED, false, true, START).state()).isEqualTo(REPORTED);
         assertThat(dismissed.afterProof(PENDING, true, true, START)).isEqualTo(dismissed);
         assertThat(dismissed.afterProof(SUCCEEDED, false, true, START)).isEqualTo(PAID);
     }
 
     @Test
     void an_entry_that_is_no_refund_stops_counting_unless_operators_have_confirmed_it() {
-        OutflowStatus revived = NONE.overruledAs(REVERSED).hinted(SUCCEEDED, false, true, START);
+        OutflowStatus revived = NONE.afterOperatorDecision(REVERSED).afterHint(SUCCEEDED, false, true, START);
 
         assertThat(revived.state()).isEqualTo(REPORTED);
-        assertThat(revived.noRefund(false, START)).isEqualTo(NONE);
+        assertThat(revived.afterNotARefund(false, START)).isEqualTo(NONE);
         assertThat(NONE.afterProof(PENDING, false, true, START)
-                        .noRefund(false, START)
+                        .afterNotARefund(false, START)
                         .state())
                 .isEqualTo(CONFIRMED);
-        assertThat(NONE.overruledAs(CONFIRMED).noRefund(false, START).state()).isEqualTo(CONFIRMED);
+        assertThat(NONE.afterOperatorDecision(CONFIRMED).afterNotARefund(false, START).state()).isEqualTo(CONFIRMED);
     }
 
     @Test
     void an_id_that_operators_have_booked_is_a_case_if_the_provider_denies_it_but_not_if_it_is_silent() {
-        OutflowStatus booked = NONE.booked(START);
+        OutflowStatus booked = NONE.afterOperatorBooking(START);
         OutflowStatus denied =
-                booked.notFound(true, CONTRACT, START.plusSeconds(5)).notFound(true, CONTRACT, START.plusSeconds(35));
+                booked.afterNotFound(true, CONTRACT, START.plusSeconds(5)).afterNotFound(true, CONTRACT, START.plusSeconds(35));
 
         assertThat(denied.state()).isEqualTo(CONFIRMED);
         assertThat(denied.isOverdue()).isTrue();
-        assertThat(booked.unanswered(CONTRACT, NEXT_DAY)).isEqualTo(NONE.overruledAs(CONFIRMED));
-        assertThat(PAID.booked(START)).isEqualTo(PAID.overruledAs(CONFIRMED));
+        assertThat(booked.afterUnansweredLookUp(CONTRACT, NEXT_DAY)).isEqualTo(NONE.afterOperatorDecision(CONFIRMED));
+        assertThat(PAID.afterOperatorBooking(START)).isEqualTo(PAID.afterOperatorDecision(CONFIRMED));
     }
 
     @ParameterizedTest
     @CsvSource({"0, 5", "600, 600", "86400, 3600"})
     void the_pause_is_the_age_of_the_doubt_within_the_polling_intervals(int age, int seconds) {
-        assertThat(IN_A_WEBHOOK.pause(Instant.EPOCH, CONTRACT, START.plusSeconds(age)))
+        assertThat(IN_A_WEBHOOK.nextLookUpDelay(Instant.EPOCH, CONTRACT, START.plusSeconds(age)))
                 .isEqualTo(Duration.ofSeconds(seconds));
     }
 
     private static OutflowStatus shownTwice(OutflowStatus status) {
-        return status.shown(SUCCEEDED, true, CONTRACT, START.plusSeconds(5)).shown(SUCCEEDED, true, CONTRACT, NEXT_DAY);
+        return status.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5)).afterFound(SUCCEEDED, true, CONTRACT, NEXT_DAY);
     }
 
     /** Every status that hints, proofs, silence and operators can lead to, at a provider whose failures are final. */
@@ -257,10 +257,10 @@ class OutflowStatusTest {
             OutflowStatus status = open.remove();
             if (seen.add(status)) {
                 open.addAll(withoutProof(status));
-                open.addAll(List.of(status.overruledAs(CONFIRMED), status.overruledAs(REVERSED), status.booked(START)));
+                open.addAll(List.of(status.afterOperatorDecision(CONFIRMED), status.afterOperatorDecision(REVERSED), status.afterOperatorBooking(START)));
                 for (Status shown : Status.values()) {
                     open.add(status.afterProof(shown, false, true, START));
-                    open.add(status.shown(shown, true, CONTRACT, START));
+                    open.add(status.afterFound(shown, true, CONTRACT, START));
                 }
             }
         }
@@ -269,11 +269,11 @@ class OutflowStatusTest {
 
     private static List<OutflowStatus> withoutProof(OutflowStatus status) {
         List<OutflowStatus> next = new ArrayList<>();
-        next.add(status.unanswered(CONTRACT, NEXT_DAY));
-        next.add(status.notFound(false, CONTRACT, NEXT_DAY));
+        next.add(status.afterUnansweredLookUp(CONTRACT, NEXT_DAY));
+        next.add(status.afterNotFound(false, CONTRACT, NEXT_DAY));
         for (Status says : Status.values()) {
-            next.add(status.hinted(says, true, true, START));
-            next.add(status.hinted(says, false, true, START));
+            next.add(status.afterHint(says, true, true, START));
+            next.add(status.afterHint(says, false, true, START));
         }
         return next;
     }

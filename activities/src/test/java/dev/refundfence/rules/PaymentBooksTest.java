@@ -18,7 +18,7 @@ class PaymentBooksTest {
     @Test
     void sums_saturate_instead_of_overflowing() {
         Instant now = Instant.EPOCH;
-        OutflowStatus status = OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, true, true, now);
+        OutflowStatus status = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
         Money largest = new Money(Money.MAX_MINOR, "EUR");
         var line = new Outflow(
                 1,
@@ -40,8 +40,8 @@ class PaymentBooksTest {
                 List.of(),
                 Collections.nCopies(10_000, line),
                 List.of(),
-                PaymentBooks.Summed.NONE,
-                PaymentBooks.Read.NOT_NEEDED);
+                PaymentBooks.SummedRefunds.NONE,
+                PaymentBooks.ReadState.NOT_NEEDED);
 
         assertThat(books.sums().outside()).isEqualTo(1_000 * Money.MAX_MINOR);
     }
@@ -115,8 +115,8 @@ class PaymentBooksTest {
                 List.of(refund),
                 List.of(ours, theirs),
                 List.of(),
-                PaymentBooks.Summed.NONE,
-                PaymentBooks.Read.NOT_NEEDED);
+                PaymentBooks.SummedRefunds.NONE,
+                PaymentBooks.ReadState.NOT_NEEDED);
 
         assertThat(books.cases())
                 .extracting(PaymentBooks.Case::reason)
@@ -142,7 +142,7 @@ class PaymentBooksTest {
                 false,
                 booking,
                 null);
-        OutflowStatus hinted = OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, true, true, now);
+        OutflowStatus hinted = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,
                 Outflow.Kind.REFUND,
@@ -162,8 +162,8 @@ class PaymentBooksTest {
                         List.of(refund),
                         List.of(outflow),
                         List.of(),
-                        PaymentBooks.Summed.NONE,
-                        PaymentBooks.Read.NOT_NEEDED)
+                        PaymentBooks.SummedRefunds.NONE,
+                        PaymentBooks.ReadState.NOT_NEEDED)
                 .isPlain();
     }
 }

@@ -10,7 +10,7 @@ import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -48,12 +48,12 @@ final class RandomCallHistory {
     private static final List<Duration> TIMES = List.of(
             Duration.ZERO, Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofHours(1), Duration.ofDays(1));
 
-    private static final List<List<Way>> WAYS = List.of(
+    private static final List<List<LookupWay>> WAYS = List.of(
             List.of(),
-            List.of(Way.PROVIDER_ID),
-            List.of(Way.LIST_BY_PAYMENT),
-            List.of(Way.PROVIDER_ID, Way.MERCHANT_REFERENCE),
-            List.of(Way.MERCHANT_REFERENCE, Way.LIST_BY_PAYMENT));
+            List.of(LookupWay.PROVIDER_ID),
+            List.of(LookupWay.LIST_BY_PAYMENT),
+            List.of(LookupWay.PROVIDER_ID, LookupWay.MERCHANT_REFERENCE),
+            List.of(LookupWay.MERCHANT_REFERENCE, LookupWay.LIST_BY_PAYMENT));
 
     private final Random random;
 

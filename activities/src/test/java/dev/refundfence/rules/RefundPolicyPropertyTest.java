@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Failed;
@@ -17,7 +17,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.rules.Decision.Complete;
 import dev.refundfence.rules.Decision.Fail;
 import dev.refundfence.rules.Decision.Reschedule;
-import dev.refundfence.rules.Decision.Review;
+import dev.refundfence.rules.Decision.ManualReview;
 import dev.refundfence.rules.RefundFacts.Call;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +78,7 @@ class RefundPolicyPropertyTest {
             boolean didNotLeave =
                     tried.outcome() instanceof NotSent && tried.facts().action() == SEND;
             boolean notThere = tried.outcome() instanceof NotFound && confirmed(tried);
-            boolean nothingElseCanAsk = List.of(Way.PROVIDER_ID)
+            boolean nothingElseCanAsk = List.of(LookupWay.PROVIDER_ID)
                             .containsAll(tried.contract().lookup().ways())
                     && (tried.outcome() instanceof NotFound
                             || tried.outcome() instanceof NotSent
@@ -116,7 +116,7 @@ class RefundPolicyPropertyTest {
                 assertThat(next.after().isNegative()).isFalse();
                 assertThat(next.why().text()).isNotEmpty();
             }
-            case Review review -> assertThat(review.why().text()).isNotEmpty();
+            case ManualReview review -> assertThat(review.why().text()).isNotEmpty();
             case Complete complete -> assertThat(complete.providerRefundId()).isEqualTo("re_1");
             case Fail refusal -> assertThat(refusal.code()).isNotEmpty();
         }
@@ -126,7 +126,7 @@ class RefundPolicyPropertyTest {
         Instant tooOld = tried.facts()
                 .firstSentAt()
                 .plus(tried.contract().key().life())
-                .minus(tried.contract().margin());
+                .minus(tried.contract().resendMargin());
         return tried.contract().key().resend() != Resend.NO_PROMISE
                 && tried.contract().key().resend() != Resend.NO_KEY
                 && tried.now().isBefore(tooOld);
@@ -140,8 +140,8 @@ class RefundPolicyPropertyTest {
                 .map(Call::calledAt)
                 .filter(visible::isBefore)
                 .toList();
-        boolean askable = promise.ways().contains(Way.MERCHANT_REFERENCE)
-                || promise.ways().contains(Way.LIST_BY_PAYMENT);
+        boolean askable = promise.ways().contains(LookupWay.MERCHANT_REFERENCE)
+                || promise.ways().contains(LookupWay.LIST_BY_PAYMENT);
         return askable
                 && counted.size() >= promise.notFoundTimes()
                 && !counted.getLast().isBefore(counted.getFirst().plus(promise.notFoundSpan()));

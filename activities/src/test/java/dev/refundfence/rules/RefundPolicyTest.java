@@ -142,7 +142,7 @@ class RefundPolicyTest {
             case Decision.Complete complete -> "complete " + complete.providerRefundId();
             case Reschedule next -> "reschedule " + next.next().word() + " " + seconds(next.after());
             case Decision.Fail fail -> "fail " + fail.code();
-            case Decision.Review review -> "review " + review.reason().word();
+            case Decision.ManualReview review -> "review " + review.reason().word();
         };
     }
 
@@ -159,7 +159,7 @@ class RefundPolicyTest {
         CallHistory told = CallHistory.of(history);
         ProviderOutcome outcome = outcome(heard);
         assertThat(RefundPolicy.decide(told.facts(), outcome, Contracts.USUAL, CallHistory.at(900_001)))
-                .isInstanceOf(Decision.Review.class);
+                .isInstanceOf(Decision.ManualReview.class);
         assertThat(RefundPolicy.decide(
                         told.facts(CallHistory.at(899_000)), outcome, Contracts.USUAL, CallHistory.at(900_001)))
                 .isInstanceOf(Reschedule.class);

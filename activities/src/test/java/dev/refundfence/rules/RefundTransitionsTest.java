@@ -21,15 +21,15 @@ class RefundTransitionsTest {
     @ParameterizedTest
     @MethodSource("rows")
     void every_row_leads_where_it_says(Row row) {
-        assertThat(RefundTransitions.of(row.from(), row.cause())).isEqualTo(row);
+        assertThat(RefundTransitions.require(row.from(), row.cause())).isEqualTo(row);
     }
 
     @ParameterizedTest
     @EnumSource(RefundState.class)
     void whatever_has_no_row_is_refused_by_state_and_cause(RefundState from) {
-        for (Cause cause : Cause.values()) {
+        for (TransitionCause cause : TransitionCause.values()) {
             if (rows().stream().noneMatch(row -> row.from() == from && row.cause() == cause)) {
-                assertThatThrownBy(() -> RefundTransitions.of(from, cause))
+                assertThatThrownBy(() -> RefundTransitions.require(from, cause))
                         .isInstanceOf(IllegalStateException.class)
                         .hasMessage("no transition from " + from.word() + " by " + cause.word());
             }
@@ -38,13 +38,13 @@ class RefundTransitionsTest {
 
     @Test
     void a_refund_that_was_not_stored_can_only_be_accepted_or_refused() {
-        assertThatThrownBy(() -> RefundTransitions.of(null, Cause.COMPLETED))
+        assertThatThrownBy(() -> RefundTransitions.require(null, TransitionCause.COMPLETED))
                 .hasMessage("no transition from nothing by completed");
     }
 
     @Test
     void the_table_is_immutable() {
-        Row row = new Row(RefundState.FAILED, Cause.CLAIMED, RefundState.RUNNING, null);
+        Row row = new Row(RefundState.FAILED, TransitionCause.CLAIMED, RefundState.RUNNING, null);
 
         assertThatThrownBy(() -> RefundTransitions.rows().add(row)).isInstanceOf(UnsupportedOperationException.class);
     }
@@ -56,16 +56,16 @@ class RefundTransitionsTest {
                 .allMatch(row -> row.to().isClosed())
                 .extracting(Row::cause)
                 .containsOnly(
-                        Cause.RETURNED,
-                        Cause.CONFIRM_SUCCEEDED,
-                        Cause.CONFIRM_NOTHING_MOVED,
-                        Cause.PAID_ANOTHER_WAY,
-                        Cause.ALREADY_PAID);
+                        TransitionCause.RETURNED,
+                        TransitionCause.CONFIRM_SUCCEEDED,
+                        TransitionCause.CONFIRM_NOTHING_MOVED,
+                        TransitionCause.PAID_ANOTHER_WAY,
+                        TransitionCause.ALREADY_PAID);
     }
 
     @Test
     void every_cause_has_its_row() {
-        assertThat(rows()).extracting(Row::cause).containsAll(Arrays.asList(Cause.values()));
+        assertThat(rows()).extracting(Row::cause).containsAll(Arrays.asList(TransitionCause.values()));
     }
 
     @ParameterizedTest

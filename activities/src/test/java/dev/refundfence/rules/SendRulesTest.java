@@ -6,7 +6,7 @@ import dev.refundfence.contracts.Archetype;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
@@ -63,14 +63,14 @@ class SendRulesTest {
             send lost, unapproved                   | LOST_COMMITS        |
             send lost, disputed                     | LOST_COMMITS        |
             """)
-    void first_rule_that_applies_decides(String known, StopReason reason, Hold hold) {
+    void first_rule_that_applies_decides(String known, StopReason reason, HoldReason hold) {
         List<String> facts = List.of(known.split(", "));
-        SendFacts send = facts(facts, new PaymentRead.Shown(captured(facts), null, false, Refunds.EXPLAINED), Set.of());
+        SendFacts send = facts(facts, new PaymentRead.Described(captured(facts), null, false, RefundCoverage.EXPLAINED), Set.of());
 
-        Refused refusal = SendRules.stop(send);
+        Refused refusal = SendRules.findStop(send);
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
-        assertThat(SendRules.hold(
+        assertThat(SendRules.findHold(
                         books(facts),
                         REFUND,
                         send.refund().history(),
@@ -99,10 +99,10 @@ class SendRulesTest {
                 null,
                 null);
         RefundFacts sentBefore =
-                facts(List.of("old key"), PaymentRead.NONE, Set.of()).refund().history();
+                facts(List.of("old key"), PaymentRead.NOT_READ, Set.of()).refund().history();
 
-        assertThat(SendRules.hold(books(List.of()).with(inFlight), REFUND, sentBefore, false, true))
-                .isEqualTo(Hold.TURN);
+        assertThat(SendRules.findHold(books(List.of()).with(inFlight), REFUND, sentBefore, false, true))
+                .isEqualTo(HoldReason.TURN);
     }
 
     /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */
@@ -131,12 +131,12 @@ class SendRulesTest {
             """)
     void read_of_the_payment_is_judged_too(Long captured, String known, StopReason overruled, StopReason reason) {
         List<String> facts = List.of(known.split(", "));
-        Refunds refunds = facts.contains("lists it")
-                ? Refunds.INCLUDE_THIS_ONE
-                : facts.contains("unexplained") ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
+        RefundCoverage refunds = facts.contains("lists it")
+                ? RefundCoverage.CONTAINS_THIS_REFUND
+                : facts.contains("unexplained") ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
         PaymentRead answer = captured == null
                 ? new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("timeout"))
-                : new PaymentRead.Shown(
+                : new PaymentRead.Described(
                         new Money(captured, facts.contains("USD") ? "USD" : "EUR"),
                         facts.contains("seller") ? "a seller has the money" : null,
                         facts.contains("open at provider"),
@@ -145,7 +145,7 @@ class SendRulesTest {
                         null,
                         facts.contains("seller") ? PaymentRead.Split.TRANSFER : PaymentRead.Split.NONE);
 
-        Refused refusal = SendRules.stop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
+        Refused refusal = SendRules.findStop(facts(facts, answer, overruled == null ? Set.of() : Set.of(overruled)));
 
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
     }
@@ -164,9 +164,9 @@ class SendRulesTest {
                         : List.of(),
                 null,
                 new DatabaseTrust(
-                        facts.contains("new server") ? DatabaseTrust.Check.FAILED : DatabaseTrust.Check.PASSED,
+                        facts.contains("new server") ? DatabaseTrust.LossCheck.FAILED : DatabaseTrust.LossCheck.PASSED,
                         facts.contains("webhooks lost"),
-                        facts.contains("send lost") ? new Doubt(yesterday, yesterday, false) : null,
+                        facts.contains("send lost") ? new FailoverDoubt(yesterday, yesterday, false) : null,
                         null,
                         null),
                 null,
@@ -177,7 +177,7 @@ class SendRulesTest {
                 facts.contains("paused") ? "dispute_lost" : null,
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
                 new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled, false),
-                new SendFacts.Payment(books(facts), facts.contains("disputed"), SendFacts.Unplaced.NONE, read));
+                new SendFacts.Payment(books(facts), facts.contains("disputed"), SendFacts.RefundWithoutPayment.NONE, read));
     }
 
     private static Money captured(List<String> facts) {
@@ -204,10 +204,10 @@ class SendRulesTest {
                                 false, null, null)),
                 outflows,
                 facts.contains("both owed")
-                        ? List.of(new PaymentBooks.Answer(REFUND, 1L, null, false, ACCEPTED))
+                        ? List.of(new PaymentBooks.SameDebtAnswer(REFUND, 1L, null, false, ACCEPTED))
                         : List.of(),
-                PaymentBooks.Summed.NONE,
-                PaymentBooks.Read.NOT_NEEDED);
+                PaymentBooks.SummedRefunds.NONE,
+                PaymentBooks.ReadState.NOT_NEEDED);
     }
 
     /** From a fact such as "30 before", null, "hint of 5 after" or "lost after". */

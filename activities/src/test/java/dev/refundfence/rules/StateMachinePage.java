@@ -25,7 +25,7 @@ final class StateMachinePage {
 
                     %s
 
-                Every transition adds one row to `refund_transitions`, in the same transaction. The enums `RefundState` and `Cause` document
+                Every transition adds one row to `refund_transitions`, in the same transaction. The enums `RefundState` and `TransitionCause` document
                 the states and causes. Unreachable states: %s.
                 An open refund reserves its amount. A transition to a closed state computes the payment's balance anew.
 

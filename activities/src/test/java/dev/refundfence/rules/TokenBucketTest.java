@@ -12,15 +12,15 @@ class TokenBucketTest {
 
     @Test
     void a_debt_is_paid_off_at_the_limit() {
-        TokenBucket inDebt = TokenBucket.of(25, NOW.minusMillis(200), NOW).minus(7);
+        TokenBucket inDebt = TokenBucket.restore(25, NOW.minusMillis(200), NOW).minus(7);
 
         assertThat(inDebt.hasRoom()).isFalse();
-        assertThat(inDebt.paidUntil(NOW)).isEqualTo(NOW.plusMillis(80));
+        assertThat(inDebt.permitsUsedUntil(NOW)).isEqualTo(NOW.plusMillis(80));
     }
 
     @Test
     void neither_an_idle_day_nor_returned_permits_allow_more_than_a_short_burst() {
-        TokenBucket idle = TokenBucket.of(25, NOW.minus(Duration.ofDays(1)), NOW);
+        TokenBucket idle = TokenBucket.restore(25, NOW.minus(Duration.ofDays(1)), NOW);
 
         assertThat(idle.permits()).isEqualTo(7.5);
         assertThat(idle.minus(-100).permits()).isEqualTo(7.5);
@@ -28,8 +28,8 @@ class TokenBucketTest {
 
     @Test
     void a_debt_from_a_very_low_limit_does_not_outlast_raising_the_limit() {
-        Instant paidUntil = TokenBucket.of(0.001, NOW, NOW).minus(2).paidUntil(NOW);
+        Instant paidUntil = TokenBucket.restore(0.001, NOW, NOW).minus(2).permitsUsedUntil(NOW);
 
-        assertThat(TokenBucket.of(25, paidUntil, NOW).paidUntil(NOW)).isEqualTo(NOW.plusSeconds(10));
+        assertThat(TokenBucket.restore(25, paidUntil, NOW).permitsUsedUntil(NOW)).isEqualTo(NOW.plusSeconds(10));
     }
 }

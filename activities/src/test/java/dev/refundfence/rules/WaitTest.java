@@ -14,9 +14,9 @@ class WaitTest {
     void two_causes_that_take_turns_restart_the_limit_at_most_once(StopReason first) {
         Instant start = Instant.EPOCH;
         for (StopReason second : StopReason.values()) {
-            Wait wait = new Wait(first, start).after(second, start.plusSeconds(1));
+            Wait wait = new Wait(first, start).afterCall(second, start.plusSeconds(1));
 
-            Wait later = wait.after(first, start.plusSeconds(2)).after(second, start.plusSeconds(3));
+            Wait later = wait.afterCall(first, start.plusSeconds(2)).afterCall(second, start.plusSeconds(3));
 
             assertThat(later.since()).as("%s and %s", first, second).isEqualTo(wait.since());
         }

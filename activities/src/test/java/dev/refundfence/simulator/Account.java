@@ -31,7 +31,7 @@ final class Account implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        provider.use(() -> now);
+        provider.useClock(() -> now);
         ProviderType type = Stage.installed(name);
         adapter = new TestAccount(type, provider.address(), provider.settings()).gateway();
         contract = type.contract();

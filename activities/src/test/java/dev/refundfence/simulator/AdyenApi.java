@@ -49,7 +49,7 @@ final class AdyenApi implements Api {
 
     @Override
     public Response answer(Provider provider, String method, String path, String query, String body) {
-        Json order = Json.of(body);
+        Json order = Json.parse(body);
         Reply reply = provider.send(order.string("reference"), order.number("amount", "value"));
         if (reply == null) {
             return SILENCE;
@@ -77,7 +77,7 @@ final class AdyenApi implements Api {
         String reason = !success ? reason(payout.refusal) : id.equals(payout.id) ? "" : "Transaction Recaptured";
         String signed =
                 String.join(":", id, payment, MERCHANT, reference, "" + payout.cents, "EUR", code, "" + success);
-        byte[] signature = Hmac.of(HexFormat.of().parseHex(forged ? "00" : HMAC_KEY), signed.getBytes(UTF_8));
+        byte[] signature = Hmac.sign(HexFormat.of().parseHex(forged ? "00" : HMAC_KEY), signed.getBytes(UTF_8));
         return new Message(Map.of("authorization", "Basic " + base64("adyen:simulator".getBytes(UTF_8))), """
                 {"live":"false","notificationItems":[{"NotificationRequestItem":{"additionalData":{"hmacSignature":"%s"},\
                 "pspReference":"%s","originalReference":"%s","merchantAccountCode":"%s","merchantReference":"%s",\

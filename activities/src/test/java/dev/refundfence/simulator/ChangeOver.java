@@ -187,7 +187,7 @@ final class ChangeOver {
     private boolean mayBeRefused(int payment) {
         List<Payout> old = oldRefunds(payment);
         // Without keys, a send or a read may have made one sum of several refunds.
-        boolean totalIsUnclear = story.contract().goesByDifference()
+        boolean totalIsUnclear = story.contract().looksUpByDifference()
                 && (!truth.requestsOf(payment).isEmpty() || truth.booksAreMisled || truth.hasFault());
         return truth.silent
                 || totalIsUnclear

@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.simulator.Truth.Request;
@@ -24,8 +24,8 @@ import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Staff;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.OperatorPermissions;
+import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Subject;
 import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.store.settlement.SettlementFile;
@@ -46,8 +46,8 @@ final class Desk {
     static final String FIRST = "ann";
     static final String SECOND = "bob";
 
-    private static final Staff STAFF = StoreFixture.staff(
-            Map.of(FIRST, Set.of(Staff.Role.REVIEWER), SECOND, Set.of(Staff.Role.APPROVER)), Product.THRESHOLDS);
+    private static final OperatorPermissions STAFF = StoreFixture.staff(
+            Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)), Product.THRESHOLDS);
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {
@@ -218,9 +218,9 @@ final class Desk {
     /** The list as people see it, without returns and holds, which say of no sum that it is in doubt. */
     List<Case> cases() {
         return new WorkList(transactions)
-                .page(null, WorkList.Order.AGE, 0, 100).stream()
+                .page(null, WorkList.SortOrder.AGE, 0, 100).stream()
                         .filter(item -> !item.reason().equals(WaitingRefunds.RETURNED)
-                                && !item.reason().startsWith(WaitingRefunds.HELD))
+                                && !item.reason().startsWith(WaitingRefunds.HELD_PREFIX))
                         .map(item -> new Case(
                                 Product.payment(item.paymentId()),
                                 item.operationKey(),
@@ -245,16 +245,16 @@ final class Desk {
             pages.clear();
         }
         Page page = pages.computeIfAbsent(subject(payment, request), subject -> {
-            Standing standing = resolutions.standing(subject);
+            ReviewState standing = resolutions.reviewState(subject);
             return standing == null ? null : page(payment, request, standing);
         });
         pagesAsOf = product.stage.transactions();
         return page;
     }
 
-    private static Page page(int payment, Request request, Standing standing) {
+    private static Page page(int payment, Request request, ReviewState standing) {
         List<Resolution> choices =
-                standing.choices().stream().map(Standing.Choice::resolution).toList();
+                standing.choices().stream().map(ReviewState.Choice::resolution).toList();
         return new Page(
                 payment,
                 request,
@@ -274,7 +274,7 @@ final class Desk {
                         || !standing.laterRefunds().isEmpty());
     }
 
-    private static Listed listed(PaymentBooks.Entry entry) {
+    private static Listed listed(PaymentBooks.OutflowEntry entry) {
         Outflow outflow = entry.outflow();
         return new Listed(
                 outflow.id(),
@@ -285,7 +285,7 @@ final class Desk {
                 outflow.state() != Outflow.State.REVERSED,
                 outflow.state() == Outflow.State.CONFIRMED,
                 outflow.status().proven() == ReportedRefund.Status.PENDING,
-                outflow.status().isInDoubt(),
+                outflow.status().hasContradictingHint(),
                 entry.operationKey());
     }
 
@@ -333,9 +333,9 @@ final class Desk {
                 page.version(),
                 resolution(command.verb()),
                 details,
-                new Proposal.Grounds("the dashboard", "decision " + ++commands),
+                new Proposal.Justification("the dashboard", "decision " + ++commands),
                 FIRST);
-        return switch (resolutions.propose(proposal, Resolutions.Manner.SINGLY)) {
+        return switch (resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE)) {
             case ResolutionAnswer.Applied applied -> new Answer.Applied();
             case ResolutionAnswer.AwaitingApproval waiting -> new Answer.Waits(waiting.id());
             case ResolutionAnswer.Refused early
@@ -353,7 +353,7 @@ final class Desk {
                 .proposals(List.of(proposal))
                 .getFirst()
                 .effect();
-        return resolutions.approve(proposal, effect, SECOND, Resolutions.Manner.SINGLY)
+        return resolutions.approve(proposal, effect, SECOND, Resolutions.DecisionMode.SINGLE)
                 instanceof ResolutionAnswer.Applied;
     }
 
@@ -366,12 +366,12 @@ final class Desk {
     boolean answerRequest(Request request, boolean approve) {
         product.tick();
         RefundDetails details = new RefundQueries(transactions).details(Product.key(request));
-        if (details == null || !Hold.APPROVAL.word().equals(details.hold())) {
+        if (details == null || !HoldReason.APPROVAL.word().equals(details.hold())) {
             return false;
         }
-        Standing waiting = resolutions.standing(new Subject.OfRefund(Product.key(request)));
+        ReviewState waiting = resolutions.reviewState(new Subject.OfRefund(Product.key(request)));
         ResolutionAnswer answer = approve
-                ? resolutions.approve(waiting.proposal(), waiting.effect(), SECOND, Resolutions.Manner.SINGLY)
+                ? resolutions.approve(waiting.proposal(), waiting.effect(), SECOND, Resolutions.DecisionMode.SINGLE)
                 : resolutions.reject(waiting.proposal(), "not owed", FIRST);
         return !(answer instanceof ResolutionAnswer.Refused);
     }
@@ -384,18 +384,18 @@ final class Desk {
     /** Two operators say that nothing is missing any more. */
     void acceptGap() {
         product.tick();
-        var grounds = new Proposal.Grounds("the dashboard", "the webhooks were repeated");
+        var grounds = new Proposal.Justification("the dashboard", "the webhooks were repeated");
         gaps.propose(PROVIDER, gaps.open().getFirst().version(), grounds, FIRST);
         WebhookGaps.Proposed proposed = gaps.open().getFirst().proposal();
-        resolutions.approve(proposed.id(), proposed.effect(), SECOND, Resolutions.Manner.SINGLY);
+        resolutions.approve(proposed.id(), proposed.effect(), SECOND, Resolutions.DecisionMode.SINGLE);
     }
 
     void setPause(boolean paused, String reason) {
         product.tick();
         var controls = new ProviderControls(transactions);
         var change =
-                new ProviderControl.Change(paused, null, controls.of(PROVIDER).changedAt());
-        controls.change(PROVIDER, change, new ProviderControl.By(FIRST, reason));
+                new ProviderControl.Change(paused, null, controls.get(PROVIDER).changedAt());
+        controls.change(PROVIDER, change, new ProviderControl.AuditInfo(FIRST, reason));
     }
 
     void upload(List<Line> file) {
@@ -412,11 +412,11 @@ final class Desk {
         }
         SettlementFiles files = new SettlementFiles(transactions);
         String hash = Sha256.hex("file " + ++commands);
-        SettlementFile stored = files.begin(
+        SettlementFile stored = files.beginUpload(
                 new SettlementFile.Content(
                         PROVIDER, product.account(), hash, "plain", "file", lines.size(), null, null, null, null),
                 FIRST);
-        files.add(stored.id(), 0, lines);
+        files.addLines(stored.id(), 0, lines);
         files.markStored(stored.id());
         files.compare(files.find(stored.id()));
     }

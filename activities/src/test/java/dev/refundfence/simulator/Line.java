@@ -8,7 +8,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SendContext;
 import dev.refundfence.standin.StandInWithoutKeys;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ final class Line implements ProviderGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder order, Sending sending) {
+    public ProviderResult send(CallOrder order, SendContext sending) {
         sends.add(sending.begunAt());
         beforeSend.run();
         Fault fault = faults.get();
@@ -99,7 +99,7 @@ final class Line implements ProviderGateway {
         return fault == Fault.NONE ? result : SILENCE;
     }
 
-    private ProviderResult deliver(CallOrder order, Sending sending) {
+    private ProviderResult deliver(CallOrder order, SendContext sending) {
         int before = provider.moved(order.providerPaymentId()).size();
         ProviderResult result = adapter.send(order, sending);
         paid.merge(
@@ -119,10 +119,10 @@ final class Line implements ProviderGateway {
         reads++;
         PaymentResult result = adapter.readPayment(query);
         if (totalLags
-                && result.read() instanceof PaymentRead.Shown shown
+                && result.read() instanceof PaymentRead.Described shown
                 && shown.total().pending()) {
             RefundedTotal total = shown.total();
-            return new PaymentResult(new PaymentRead.Shown(
+            return new PaymentResult(new PaymentRead.Described(
                     shown.captured(), new RefundedTotal(total.capture(), 0, true, Map.of(), total.evidence())));
         }
         return result;
@@ -139,8 +139,8 @@ final class Line implements ProviderGateway {
     }
 
     @Override
-    public boolean takes(String currency) {
-        return adapter.takes(currency);
+    public boolean supportsCurrency(String currency) {
+        return adapter.supportsCurrency(currency);
     }
 
     @Override

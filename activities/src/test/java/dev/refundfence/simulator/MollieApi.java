@@ -41,7 +41,7 @@ final class MollieApi implements Api {
     @Override
     public Response answer(Provider provider, String method, String path, String query, String body) {
         if (method.equals("POST")) {
-            return send(provider, Json.of(body));
+            return send(provider, Json.parse(body));
         }
         if (path.endsWith("/chargebacks")) {
             return page("chargebacks", provider.disputes(paymentIn(path)));

@@ -146,7 +146,7 @@ final class MoneyJudge {
         Instant listedAt = payout.madeAt.plus(contract.lookup().visibilityDelay());
         boolean isUnlisted =
                 story.isAt(Brand.PAYPAL) && payout.isRefund() && listedAt.isAfter(truth.now.minusSeconds(10));
-        return contract.terms().readsPayment() && !mayBeHidden && !isUnlisted;
+        return contract.capabilities().readsPayment() && !mayBeHidden && !isUnlisted;
     }
 
     /**
@@ -166,7 +166,7 @@ final class MoneyJudge {
         boolean wasKnown = payout.toldAt > 0 && accepted.stream().noneMatch(other -> other.acceptedAt < payout.toldAt);
         boolean isOld = payout.way == Way.DASHBOARD
                 && accepted.stream().allMatch(other -> !other.askedAt.isBefore(payout.madeAt.plus(LONG_BEFORE)));
-        return wasKnown || isOld || (contract.goesByDifference() && payout.cents < request.cents);
+        return wasKnown || isOld || (contract.looksUpByDifference() && payout.cents < request.cents);
     }
 
     /**
@@ -177,7 +177,7 @@ final class MoneyJudge {
         List<Payout> others = truth.payoutsOf(
                 request.payment(),
                 payout -> payout.way == Way.DASHBOARD && payout.request == null && !payout.isHistory);
-        if (!contract.goesByDifference()
+        if (!contract.looksUpByDifference()
                 || !request.wasUnanswered
                 || request.closedByHand
                 || others.isEmpty()

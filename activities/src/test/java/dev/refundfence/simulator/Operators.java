@@ -54,7 +54,7 @@ final class Operators {
         this.money = money;
         this.progress = progress;
         this.workers = workers;
-        refundsHaveIds = !story.contract().goesByDifference();
+        refundsHaveIds = !story.contract().looksUpByDifference();
     }
 
     boolean answerRequest(Move move, boolean approve) {

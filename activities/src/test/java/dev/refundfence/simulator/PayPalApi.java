@@ -52,7 +52,7 @@ final class PayPalApi implements Api {
             return Response.ok(StandInPayPal.KEY.certificate());
         }
         if (method.equals("POST")) {
-            return send(provider, Json.of(body));
+            return send(provider, Json.parse(body));
         }
         if (path.startsWith("/v2/payments/captures/O")) {
             return error(404, "RESOURCE_NOT_FOUND", "INVALID_RESOURCE_ID");

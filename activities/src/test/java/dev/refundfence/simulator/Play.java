@@ -272,7 +272,7 @@ final class Play implements Workers.Surroundings {
     /** All disputes have ended by now. Where the product cannot find that out, operators tell it. */
     private void closeDisputes() {
         for (int payment : Set.copyOf(workers.plan().disputed())) {
-            if (!story.contract().terms().readsPayment()) {
+            if (!story.contract().capabilities().readsPayment()) {
                 closeDispute(payment);
             }
             if (workers.plan().disputed().contains(payment)) {

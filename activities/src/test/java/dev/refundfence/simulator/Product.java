@@ -30,13 +30,13 @@ import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
-import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Origin;
@@ -52,8 +52,8 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Waits;
-import dev.refundfence.store.operations.BookAudit;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.ConsistencyCheck;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.payment.Payments;
@@ -96,8 +96,8 @@ class Product {
     private static final String PAYMENT = "payment-";
     private static final Duration LEASE = Duration.ofSeconds(60);
     private static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
-    private static final DatabaseWatch.Settings WATCH =
-            new DatabaseWatch.Settings(Duration.ofSeconds(20), Duration.ofDays(30), Duration.ZERO, false);
+    private static final FailoverMonitor.Settings WATCH =
+            new FailoverMonitor.Settings(Duration.ofSeconds(20), Duration.ofDays(30), Duration.ZERO, false);
 
     private static final String EVENTS = "SELECT id, type, payload FROM outbox_events WHERE id > ? ORDER BY id";
 
@@ -214,7 +214,7 @@ class Product {
     private final Holds holds;
 
     /** Another instance's, so that the workers need no lease by the real clock. */
-    private final DatabaseWatch watch;
+    private final FailoverMonitor watch;
 
     private Map<Long, RefundStatus> seenByWorkflows = new HashMap<>();
     private Map<Long, RefundStatus> seenAtBackUp;
@@ -235,7 +235,7 @@ class Product {
         Providers providers = new Providers(Map.of(PROVIDER, gateway));
         payments = new Payments(transactions);
         // The read quota waits by the real clock.
-        ProviderContract unlimited = contract.with(new ProviderContract.Wire(LEASE, LEASE, 1e6));
+        ProviderContract unlimited = contract.with(new ProviderContract.HttpLimits(LEASE, LEASE, 1e6));
         requests = new RefundRequests(
                 StoreFixture.intake(transactions, any -> contract, LIMITS, THRESHOLDS),
                 payments,
@@ -252,7 +252,7 @@ class Product {
         outside = new OutflowCalls(
                 new OutflowLookUps(transactions, lease), inbox, providers, new ProviderControls(transactions));
         holds = new Holds(transactions);
-        watch = new DatabaseWatch(new Transactions(database), new InMemoryRegistry(), WATCH);
+        watch = new FailoverMonitor(new Transactions(database), new InMemoryBindingStore(), WATCH);
     }
 
     // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own time-outs.
@@ -321,7 +321,7 @@ class Product {
         return new PaymentRequest(
                 scope(asker),
                 given.payment() == null ? given.providersId() : paymentId(given.payment()),
-                new PaymentRequest.At(PROVIDER, null, given.providersId()),
+                new PaymentRequest.ProviderRef(PROVIDER, null, given.providersId()),
                 given.cents() == null ? null : money(inKronur, given.cents()),
                 given.history());
     }
@@ -369,7 +369,7 @@ class Product {
     /** The shop sets or clears its mark. */
     void markDisputed(int payment, boolean disputed) {
         tick();
-        new DisputeInbox(transactions).mark(SHOP, paymentId(payment), disputed);
+        new DisputeInbox(transactions).setDisputed(SHOP, paymentId(payment), disputed);
     }
 
     /** The shop reports a lost dispute, and clears its mark. */
@@ -399,7 +399,7 @@ class Product {
             case "refund.paid_another_way" -> Heard.PAID_ANOTHER_WAY;
             default -> null;
         };
-        Json refund = Json.of(row.getString(3));
+        Json refund = Json.parse(row.getString(3));
         return new Event(
                 refund.string("operation_key"), heard, Objects.requireNonNullElse(refund.number("moved_minor"), 0L));
     }
@@ -461,7 +461,7 @@ class Product {
                             .add(new Open(
                                     row.key(),
                                     row.at(),
-                                    Waits.cause(Hold.APPROVAL).equals(row.reason())));
+                                    Waits.waitsForValue(HoldReason.APPROVAL).equals(row.reason())));
                 }
             }
         }
@@ -514,7 +514,7 @@ class Product {
     void sweep() {
         tick();
         if (plan().refunds().stream().anyMatch(open -> open.dueAt() == null)) {
-            holds.liftLeftOver(100);
+            holds.liftAfterFailover(100);
         }
 
         new OrphanMatcher(transactions).matchNext(100);
@@ -535,15 +535,15 @@ class Product {
         stage.asOwner("UPDATE database_identity SET server = 'the old primary', server_group = NULL");
         seenByWorkflows = seenAtBackUp;
         watch.check();
-        if (watch.adopt(new ProviderControl.By(Desk.SECOND, "failover"), true) != DatabaseWatch.State.UNADOPTED) {
+        if (watch.adopt(new ProviderControl.AuditInfo(Desk.SECOND, "failover"), true) != FailoverMonitor.State.UNADOPTED) {
             throw new IllegalStateException("the product has not noticed the failover");
         }
     }
 
     /** How the stored sums and cases differ from those of a recount. */
     List<String> audit() {
-        return new BookAudit(transactions)
-                .differences().stream().map(Object::toString).toList();
+        return new ConsistencyCheck(transactions)
+                .findInconsistencies().stream().map(Object::toString).toList();
     }
 
     static RefundKey key(Request request) {

@@ -89,7 +89,7 @@ final class ProgressJudge {
         int payment = payout.payment();
         return payout.way == Way.DASHBOARD
                 && payout.status == Status.PAID
-                && !contract.goesByDifference()
+                && !contract.looksUpByDifference()
                 && truth.asked(payment, any -> true) + truth.gone(payment, other -> other.way != Way.SENT)
                         <= truth.stated[payment]
                 && truth.requestsOf(payment).stream()
@@ -185,7 +185,7 @@ final class ProgressJudge {
                         payout -> payout.way == Way.DISPUTE && (payout.isOpenDispute() || !payout.statusIsTold))
                 .isEmpty();
         // Without keys, one refund of a payment is under way at a time.
-        boolean waitsForItsTurn = contract.goesByDifference()
+        boolean waitsForItsTurn = contract.looksUpByDifference()
                 && truth.requestsOf(payment).stream()
                         .anyMatch(other -> other != request
                                 && (other.wasUnanswered || other.sendFaults > 0 || truth.failedOverAt != null));
@@ -225,7 +225,7 @@ final class ProgressJudge {
     /** Whether the provider itself has told the product how each payout ended, and nothing has misled it or waits for a person. */
     boolean isUpToDate(int payment, Plan plan) {
         return !story.isArchetype()
-                && !contract.goesByDifference()
+                && !contract.looksUpByDifference()
                 && EnumSet.of(Doubt.DISPUTE).containsAll(truth.doubts(payment))
                 && truth.payoutsOf(payment, payout -> !payout.statusIsTold).isEmpty()
                 && plan.cases().stream().noneMatch(open -> open.payment() == payment);

@@ -186,7 +186,7 @@ final class Provider {
         }
         if (resend.isAllowed() && (reply.refusal() == null || resend.storesRefusals())) {
             keys.put(reference, new Kept(reply, truth.now));
-            truth.hanging.removeIf(copy -> copy == request && resend.leavesFailedAlone());
+            truth.hanging.removeIf(copy -> copy == request && resend.keepsFailedRefundsFailed());
         }
         return reply;
     }

@@ -244,7 +244,7 @@ final class Registrar {
         boolean isWrongPayment = !providerPaymentId.equals(providersId(request.payment()));
         if (truth.mistake == Mistake.ID
                 || (truth.mistake == Mistake.CURRENCY
-                        && !story.contract().terms().readsPayment())) {
+                        && !story.contract().capabilities().readsPayment())) {
             request.sends++;
             truth.say("  " + request.key + " leaves as it was registered.");
             if (correct()) {

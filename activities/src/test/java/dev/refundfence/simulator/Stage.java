@@ -162,12 +162,12 @@ final class Stage implements AutoCloseable {
             var settings = new ProviderSettings(
                     network.address(),
                     values.get("account"),
-                    story.contract().with(new ProviderContract.Wire(patience, patience, 1)),
+                    story.contract().with(new ProviderContract.HttpLimits(patience, patience, 1)),
                     Stream.ofNullable(values.get("webhook-secrets")).toList(),
                     values);
             ProviderType type = installed(story.brand().word());
             return new Adapter(
-                    type.open(settings), settings.webhookSecrets().isEmpty() ? null : type.webhooks(settings));
+                    type.open(settings), settings.webhookSecrets().isEmpty() ? null : type.webhookReader(settings));
         });
     }
 

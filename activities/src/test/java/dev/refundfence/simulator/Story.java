@@ -4,7 +4,7 @@ import dev.refundfence.contracts.Archetype;
 import dev.refundfence.contracts.ContractsPage;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -56,8 +56,8 @@ record Story(String provider, List<Move> moves) {
         }
         ProviderContract contract =
                 Archetype.valueOf(provider.toUpperCase(Locale.ROOT)).contract();
-        Terms terms = contract.terms();
-        return contract.with(new Terms(terms.webhookIsProof(), true, terms.exponents()));
+        Capabilities terms = contract.capabilities();
+        return contract.with(new Capabilities(terms.webhookIsProof(), true, terms.exponents()));
     }
 
     Story with(List<Move> others) {
@@ -72,6 +72,6 @@ record Story(String provider, List<Move> moves) {
 
     /** Whether no read would show what a failover has lost, so that every send waits for the webhook gap. */
     boolean gapHoldsAllSends() {
-        return !contract().showsOutflows() || contract().goesByDifference();
+        return !contract().showsOutflows() || contract().looksUpByDifference();
     }
 }

@@ -37,7 +37,7 @@ final class TapPayApi implements Api {
     @Override
     public Response answer(Provider provider, String method, String path, String query, String body) {
         if (path.endsWith("/refund")) {
-            return send(provider, Json.of(body));
+            return send(provider, Json.parse(body));
         }
         if (provider.isSilent()) {
             return SILENCE;

@@ -14,7 +14,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.PaymentRequest;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -98,13 +98,13 @@ final class Till {
     RegisterAnswer register(String id, String atProvider, Money captured) {
         return new Registrations(transactions, providers)
                 .register(
-                        new PaymentRequest(SHOP, id, new PaymentRequest.At(account.name, null, atProvider), captured));
+                        new PaymentRequest(SHOP, id, new PaymentRequest.ProviderRef(account.name, null, atProvider), captured));
     }
 
     /** Registers the payment again, with its history. */
     RegisterAnswer declare(EarlierRefund... history) {
         tick();
-        var at = new PaymentRequest.At(account.name, null, payment);
+        var at = new PaymentRequest.ProviderRef(account.name, null, payment);
         return new Registrations(transactions, providers)
                 .register(new PaymentRequest(SHOP, PAYMENT, at, captured, List.of(history)));
     }
@@ -124,7 +124,7 @@ final class Till {
     }
 
     void refundByHand(long whole) {
-        account.provider.refundByHand(payment, whole * 100);
+        account.provider.refundInDashboard(payment, whole * 100);
     }
 
     RefundJobsRecord row(String name) {
@@ -213,7 +213,7 @@ final class Till {
                     case CONFIRM_SUCCEEDED -> Proposal.Details.booking(likelyId(name), null);
                     case ALREADY_PAID ->
                         ProposalDetails.ofOutflow(resolutions
-                                .standing(subject)
+                                .reviewState(subject)
                                 .suspects()
                                 .getFirst()
                                 .id());
@@ -224,7 +224,7 @@ final class Till {
     /** Ann proposes it together with others. */
     ResolutionAnswer proposeInBulk(String name, Resolution resolution) {
         var subject = new Subject.OfRefund(key(name));
-        return resolutions.propose(proposal(subject, resolution, Proposal.Details.NONE), Resolutions.Manner.IN_BULK);
+        return resolutions.propose(proposal(subject, resolution, Proposal.Details.NONE), Resolutions.DecisionMode.BULK);
     }
 
     ResolutionAnswer recordTransfer(long whole) {
@@ -238,20 +238,20 @@ final class Till {
     private Proposal proposal(Subject subject, Resolution resolution, Proposal.Details details) {
         return new Proposal(
                 subject,
-                resolutions.standing(subject).version(),
+                resolutions.reviewState(subject).version(),
                 resolution,
                 details,
-                new Proposal.Grounds("the dashboard", "seen there"),
+                new Proposal.Justification("the dashboard", "seen there"),
                 "ann");
     }
 
     private ResolutionAnswer decide(Subject subject, Resolution resolution, Proposal.Details details) {
         ResolutionAnswer answer =
-                resolutions.propose(proposal(subject, resolution, details), Resolutions.Manner.SINGLY);
+                resolutions.propose(proposal(subject, resolution, details), Resolutions.DecisionMode.SINGLE);
         if (answer instanceof ResolutionAnswer.AwaitingApproval(long id)) {
             String effect =
                     new Reviews(transactions).proposals(List.of(id)).getFirst().effect();
-            return resolutions.approve(id, effect, "bob", Resolutions.Manner.SINGLY);
+            return resolutions.approve(id, effect, "bob", Resolutions.DecisionMode.SINGLE);
         }
         return answer;
     }
@@ -260,6 +260,6 @@ final class Till {
         return rows.history(row(name).getId()).observations().stream()
                 .flatMap(seen -> Optional.ofNullable(seen.providerRefundId()).stream())
                 .findFirst()
-                .orElse(ShownRefund.localId(line.contract().key().keyOf(key(name))));
+                .orElse(ParsedRefund.localId(line.contract().key().keyOf(key(name))));
     }
 }

@@ -7,11 +7,11 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SendContext;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.standin.StandInWithoutKeys;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import java.time.Duration;
@@ -97,7 +97,7 @@ class WithoutKeysSimulatorTest {
 
     private Count compare(String provider, int refunds) {
         try (var account = new Account(provider)) {
-            boolean partial = account.line(false).contract().terms().partial();
+            boolean partial = account.line(false).contract().capabilities().partialRefunds();
             Count off = Count.NONE;
             Count on = Count.NONE;
             Count loop = Count.NONE;
@@ -140,7 +140,7 @@ class WithoutKeysSimulatorTest {
         account.now = account.now.plusSeconds(random.nextInt(86_400));
         var till = new Till(stage, account, onlyRefunder, sale.captured());
         Duration promised = till.line.contract().lookup().visibilityDelay();
-        account.provider.takeTime(Duration.ofHours(1 + random.nextInt(8)), promised.multipliedBy(random.nextInt(4)));
+        account.provider.setDelays(Duration.ofHours(1 + random.nextInt(8)), promised.multipliedBy(random.nextInt(4)));
         List<Long> byHand = new ArrayList<>();
         till.line.faults = () -> fault(random);
         // At the worst moment: after our read, and often of our own amount.
@@ -181,9 +181,9 @@ class WithoutKeysSimulatorTest {
                 .allMatch(sent -> till.line
                         .contract()
                         .account()
-                        .waitForBatch(sent, Duration.ZERO)
+                        .timeUntilBatchEnds(sent, Duration.ZERO)
                         .isZero());
-        assertThat(new BookAudit(till.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(till.transactions).findInconsistencies()).isEmpty();
         return count;
     }
 
@@ -241,7 +241,7 @@ class WithoutKeysSimulatorTest {
             var order = new CallOrder(
                     key, account.name, blank.providerKey(), payment, blank.amount(), null, line.render(blank), null);
             int tries = 0;
-            while (tries < TRIES_OF_THE_LOOP && isUnanswered(line, order, new Sending(account.now, tries))) {
+            while (tries < TRIES_OF_THE_LOOP && isUnanswered(line, order, new SendContext(account.now, tries))) {
                 tries++;
             }
             line.deliverDelayed();
@@ -251,7 +251,7 @@ class WithoutKeysSimulatorTest {
         return count;
     }
 
-    private static boolean isUnanswered(Line line, CallOrder order, Sending sending) {
+    private static boolean isUnanswered(Line line, CallOrder order, SendContext sending) {
         try {
             return line.send(order, sending).outcome() instanceof ProviderOutcome.Unknown;
         } catch (Line.KilledException gone) {

@@ -22,8 +22,8 @@ public final class AnswerWord {
             case BeginAnswer.Superseded stale -> "superseded";
             case BeginAnswer.AlreadyBegun copy -> "already_begun";
             case BeginAnswer.Refused refused -> refused.reason().word();
-            case ResolutionAnswer.Applied applied when applied.before() -> "already_applied";
-            case FencedCalls.Stored stored -> stored.name().toLowerCase(Locale.ROOT);
+            case ResolutionAnswer.Applied applied when applied.alreadyApplied() -> "already_applied";
+            case FencedCalls.StoreOutcome stored -> stored.name().toLowerCase(Locale.ROOT);
             default ->
                 answer.getClass()
                         .getSimpleName()

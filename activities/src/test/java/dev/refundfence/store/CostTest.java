@@ -34,7 +34,7 @@ class CostTest {
     /** The statement of {@link RefundHistory}, which the page calls "history". */
     private static final String HISTORY =
             "heartbeats, refund_attempts, refund_jobs, outflows, payments, provider_controls, database_identity,"
-                    + " closed_gaps, batches, provider_observations, observation_matches, unread_evidence";
+                    + " closed_webhook_gaps, batches, provider_observations, observation_matches, unread_evidence";
 
     private static final Path PAGE = Folders.home().resolve("docs/reference/sql.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| ([a-z-]+) \\| `(.+)` \\|");
@@ -46,7 +46,7 @@ class CostTest {
     @BeforeAll
     static void migrate() {
         store = StoreFixture.shared();
-        line = new MysqlLine(store.server.where());
+        line = new MysqlLine(store.server.hostAndPort());
         far = store.over(line);
         // As every start does. Only a process that has checked keeps witnesses, and looks for them.
         far.watch().check();

@@ -34,7 +34,7 @@ class LostAckTest {
     @BeforeAll
     static void migrate() {
         store = StoreFixture.shared();
-        line = new MysqlLine(store.server.where());
+        line = new MysqlLine(store.server.hostAndPort());
         far = store.over(line);
     }
 

@@ -74,7 +74,7 @@ record ManyRows(StoreFixture store) {
             SELECT scope, payment_id, id, attempt, request_hash, REPEAT('0', 32), 'waiting', 'send_again', 'send 15.00 EUR',
                 'send', 1500, 'EUR', 'seen', 'checked', 'ann', created_at @jobs AND waits_for = 'returned'""", """
             INSERT INTO operator_actions (operator, action, scope, operation_key, at)
-            SELECT 'ann', 'ask', scope, operation_key, created_at @jobs AND waits_for = 'held_approval'""");
+            SELECT 'ann', 'request_refund', scope, operation_key, created_at @jobs AND waits_for = 'held_approval'""");
 
     /**
      * Adds {@code common} succeeded refunds, then {@code rarer} of each other kind, and last {@code common} in review and as many queued. A refund's key and

@@ -37,7 +37,7 @@ enum Operation {
     CLAIM("claimed", "claimed"),
     TAKE_OVER("claimed", "claimed"),
     BEGIN_CALL("begun", "already_begun"),
-    RECEIPT("in_time", "seen_before"),
+    RECEIPT("in_time", "duplicate"),
     HEARD("in_time", "in_time"),
     COMPLETE("applied", "already_applied"),
     RESCHEDULE("applied", "already_applied"),
@@ -47,9 +47,9 @@ enum Operation {
     PROPOSE("awaiting_approval", "awaiting_approval"),
     APPROVE("applied", "already_applied"),
     APPLY_ALONE("applied", "already_applied"),
-    REOPEN("matched", "seen_before"),
-    RETURN("matched", "seen_before"),
-    PAID_AFTER_FAILURE("matched", "seen_before");
+    REOPEN("matched", "duplicate"),
+    RETURN("matched", "duplicate"),
+    PAID_AFTER_FAILURE("matched", "duplicate");
 
     /**
      * An operation that is ready to run, any number of times and on any store over the same tables.
@@ -107,7 +107,7 @@ enum Operation {
         Payment payment = new Payment(
                 StoreFixture.SHOP,
                 id,
-                new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + id),
+                new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + id),
                 new Money(10_000, "EUR"));
         return new Question(() -> store.accepted(id), asked -> asked.paymentIntake.register(payment));
     }
@@ -178,13 +178,13 @@ enum Operation {
                 .getFirst()
                 .effect();
         return new Question(
-                proposal.jobId(), asked -> asked.resolutions.approve(id, effect, "bob", Resolutions.Manner.SINGLY));
+                proposal.jobId(), asked -> asked.resolutions.approve(id, effect, "bob", Resolutions.DecisionMode.SINGLE));
     }
 
     private static Question proposal(StoreFixture store, Resolution resolution) {
         long job = store.inReview().jobId();
         Proposal proposal = store.proposal(job, resolution, Proposal.Details.NONE);
-        return new Question(job, asked -> asked.resolutions.propose(proposal, Resolutions.Manner.SINGLY));
+        return new Question(job, asked -> asked.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE));
     }
 
     private static Question returned(StoreFixture store) {
@@ -199,7 +199,7 @@ enum Operation {
     private static Question webhook(StoreFixture store, long job, ProviderOutcome says, boolean proof) {
         ProviderEvent event = new ProviderEvent(
                 "event-" + job,
-                new ProviderEvent.About(store.rows.job(job).getProviderKey(), null),
+                new ProviderEvent.RefundRef(store.rows.job(job).getProviderKey(), null),
                 order -> says,
                 new Reply("OK", null, "{}"));
         var source = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);

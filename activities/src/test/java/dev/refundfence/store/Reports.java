@@ -29,7 +29,7 @@ public final class Reports {
     private static void deliver(StoreFixture store, ReportedRefund told, boolean proof) {
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
-                new ProviderEvent.About(null, told.providerRefundId()),
+                new ProviderEvent.RefundRef(null, told.providerRefundId()),
                 order -> told.outcome(),
                 new Reply(told.status().word(), told.amount(), "{}"),
                 told);

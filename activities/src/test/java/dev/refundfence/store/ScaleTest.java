@@ -73,7 +73,7 @@ class ScaleTest {
     static void measureAtTwoSizes() {
         store = StoreFixture.on(DatabaseServer.shared());
         new DatabaseChecks(store.transactions, store.login()).run();
-        line = new MysqlLine(store.server.where());
+        line = new MysqlLine(store.server.hostAndPort());
         counted = store.over(line);
         new ManyRows(store).add("a", 10_100, 1_100);
         first = rowsRead();
@@ -112,7 +112,7 @@ class ScaleTest {
         var search = new RefundSearch(transactions);
         var key = new RefundKey(SHOP, new OperationKey("unknown-a-7"));
         Map<String, Runnable> pages = new LinkedHashMap<>();
-        pages.put("work list", () -> work.page(null, WorkList.Order.MONEY, 0, PAGE));
+        pages.put("work list", () -> work.page(null, WorkList.SortOrder.MONEY, 0, PAGE));
         pages.put("work list's totals", work::totals);
         pages.put("alerts", counts::alerts);
         pages.put("providers' calls", counts::callsByHour);
@@ -164,7 +164,7 @@ class ScaleTest {
         var outbox = new Outbox(transactions);
         Map<String, Runnable> tasks = new LinkedHashMap<>();
         tasks.put("gauges", new BacklogCounts(transactions)::read);
-        tasks.put("left-over holds", () -> new Holds(transactions).liftLeftOver(PAGE));
+        tasks.put("left-over holds", () -> new Holds(transactions).liftAfterFailover(PAGE));
         tasks.put("top-ups", () -> new LowBalances(transactions).releaseToppedUp(PAGE));
         tasks.put("orphan matching", () -> new OrphanMatcher(transactions).matchNext(PAGE));
         var inReview =
@@ -175,7 +175,7 @@ class ScaleTest {
                 () -> StoreFixture.admissions(transactions, new PermitBalances())
                         .admitDueWork());
 
-        tasks.put("event relay", () -> outbox.take(SHOP, PAGE, Duration.ofHours(1)));
+        tasks.put("event relay", () -> outbox.takeDue(SHOP, PAGE, Duration.ofHours(1)));
         tasks.put("expiry", new PersonalContent(transactions, Duration.ofDays(540))::expireNext);
         tasks.put("event pruning", () -> outbox.prune(Duration.ofDays(30)));
         return tasks;
@@ -186,7 +186,7 @@ class ScaleTest {
         counted.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         counted.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
         counted.writes.write(fence);
-        counted.claims.held();
+        counted.claims.countOpenClaims();
     }
 
     @Test
@@ -206,7 +206,7 @@ class ScaleTest {
     void sends_are_counted_behind_a_backlog() {
         assertThat(new BacklogCounts(store.transactions)
                         .callsByHour().stream()
-                                .mapToInt(BacklogCounts.Calls::sent)
+                                .mapToInt(BacklogCounts.HourlyCalls::sent)
                                 .sum())
                 .isGreaterThan(9_900);
     }
@@ -217,7 +217,7 @@ class ScaleTest {
                 "UPDATE refund_jobs SET review_reason = 'request_altered', waits_for = 'review_request_altered' WHERE operation_key = 'unknown-b-999'");
 
         assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("request_altered", 1L);
-        assertThat(new WorkList(store.transactions).page("request_altered", WorkList.Order.AGE, 0, PAGE))
+        assertThat(new WorkList(store.transactions).page("request_altered", WorkList.SortOrder.AGE, 0, PAGE))
                 .hasSize(1);
     }
 

@@ -12,10 +12,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -31,7 +31,7 @@ import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
@@ -51,7 +51,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedDecisions;
 import dev.refundfence.store.job.PermitBalances;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
@@ -60,8 +60,8 @@ import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Staff;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.OperatorPermissions;
+import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Subject;
 import dev.refundfence.store.review.WebhookGaps;
 import java.time.Duration;
@@ -82,19 +82,19 @@ public final class StoreFixture implements AutoCloseable {
     public static final String ACCOUNT = "default";
     public static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER),
-            new LookupPromise(List.of(Way.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
+            new LookupPromise(List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
             new TimeLimits(
                     Duration.ofHours(1), List.of(Duration.ofSeconds(5)), Duration.ofDays(7), Duration.ofHours(24)),
-            new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
-            new Terms(false, true, Map.of("TWD", 0)));
+            new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
+            new Capabilities(false, true, Map.of("TWD", 0)));
 
     /** So long that a slow machine refuses no call. */
     public static final Duration BEGIN_WITHIN = Duration.ofDays(365);
 
-    private static final Set<Staff.Role> BOTH_ROLES = Set.of(Staff.Role.values());
+    private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
 
     /** Each may decide 50.00 EUR alone. */
-    public static final Staff STAFF =
+    public static final OperatorPermissions STAFF =
             staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), Map.of("EUR", 5_000L));
 
     static final int CONNECTIONS = 24;
@@ -134,7 +134,7 @@ public final class StoreFixture implements AutoCloseable {
         writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
         cancels = new Cancellations(transactions);
         resolutions = new Resolutions(
-                transactions, StoreFixture::contract, query -> PaymentRead.NONE, STAFF, new DailyLimits(Map.of()));
+                transactions, StoreFixture::contract, query -> PaymentRead.NOT_READ, STAFF, new DailyLimits(Map.of()));
     }
 
     /** Over empty tables. A test that changes tables, rights or sessions takes {@link #on} instead: schema and pool are used again after {@link #close}. */
@@ -179,8 +179,8 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** With fixed roles, by the name in any case. */
-    public static Staff staff(Map<String, Set<Staff.Role>> roles, Map<String, Long> aloneUpTo) {
-        return new Staff(
+    public static OperatorPermissions staff(Map<String, Set<OperatorPermissions.Role>> roles, Map<String, Long> aloneUpTo) {
+        return new OperatorPermissions(
                 name -> roles.entrySet().stream()
                         .filter(entry -> entry.getKey().equalsIgnoreCase(name))
                         .flatMap(entry -> entry.getValue().stream())
@@ -205,11 +205,11 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** With a registry of its own, and a lease that no slow machine outlasts. */
-    public DatabaseWatch watch() {
-        return new DatabaseWatch(
+    public FailoverMonitor watch() {
+        return new FailoverMonitor(
                 transactions,
-                new InMemoryRegistry(),
-                new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+                new InMemoryBindingStore(),
+                new FailoverMonitor.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
     }
 
     /** Ann and Bob accept every open webhook gap. */
@@ -217,10 +217,10 @@ public final class StoreFixture implements AutoCloseable {
         var gaps = new WebhookGaps(transactions, STAFF);
         gaps.open()
                 .forEach(gap -> gaps.propose(
-                        gap.provider(), gap.version(), new Proposal.Grounds("ticket", "sent again"), "ann"));
+                        gap.provider(), gap.version(), new Proposal.Justification("ticket", "sent again"), "ann"));
         gaps.open()
                 .forEach(gap -> resolutions.approve(
-                        gap.proposal().id(), gap.proposal().effect(), "bob", Resolutions.Manner.SINGLY));
+                        gap.proposal().id(), gap.proposal().effect(), "bob", Resolutions.DecisionMode.SINGLE));
     }
 
     public Claims claims(Duration lease) {
@@ -241,7 +241,7 @@ public final class StoreFixture implements AutoCloseable {
     public String payment(long capturedMinor, String currency) {
         String id = "pay-" + NUMBER.incrementAndGet();
         paymentIntake.register(new Payment(
-                SHOP, id, new Payment.At(LEDGER, ACCOUNT, "debit-" + id), new Money(capturedMinor, currency)));
+                SHOP, id, new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-" + id), new Money(capturedMinor, currency)));
         return id;
     }
 
@@ -313,16 +313,16 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NONE, 0, order -> "request of " + order.providerKey());
+        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, order -> "request of " + order.providerKey());
     }
 
     /** Stores the provider's reply to this claim's call. */
-    public FencedCalls.Stored answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
+    public FencedCalls.StoreOutcome answered(Fence fence, NextAction kind, ProviderOutcome outcome) {
         return calls.store(callResult(fence, kind, outcome));
     }
 
     /** Stores a call result without a reply, which leaves no observation. */
-    public FencedCalls.Stored endedWithoutReply(Fence fence, ProviderOutcome outcome) {
+    public FencedCalls.StoreOutcome endedWithoutReply(Fence fence, ProviderOutcome outcome) {
         return calls.store(new CallResult(rows.key(fence.jobId()), fence, NextAction.SEND, outcome, null));
     }
 
@@ -367,7 +367,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public ExpectedVersion toReview(Fence fence) {
-        write(fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")));
+        write(fence, new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, Explanation.because("nobody knows")));
         rows.sendsWereBegun(fence.jobId(), "2 HOUR");
         return seen(fence, RefundState.MANUAL_REVIEW);
     }
@@ -401,7 +401,7 @@ public final class StoreFixture implements AutoCloseable {
     public long evidenceArrived(long jobId, ProviderOutcome outcome, boolean verified) {
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
-                new ProviderEvent.About(rows.job(jobId).getProviderKey(), null),
+                new ProviderEvent.RefundRef(rows.job(jobId).getProviderKey(), null),
                 order -> outcome,
                 new Reply(outcome.word(), null, "{}"));
         var answer = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, verified), event);
@@ -409,8 +409,8 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** What an operator would see of this refund now. */
-    public Standing standing(long jobId) {
-        return resolutions.standing(new Subject.OfRefund(rows.key(jobId)));
+    public ReviewState standing(long jobId) {
+        return resolutions.reviewState(new Subject.OfRefund(rows.key(jobId)));
     }
 
     /** Ann's proposal, on the refund as it stands now. */
@@ -420,13 +420,13 @@ public final class StoreFixture implements AutoCloseable {
                 standing(jobId).version(),
                 resolution,
                 details,
-                new Proposal.Grounds("the dashboard", "seen there"),
+                new Proposal.Justification("the dashboard", "seen there"),
                 "ann");
     }
 
     /** Submits the proposal, and has Bob approve it if it waits for that. */
     public ResolutionAnswer decide(Proposal proposal) {
-        ResolutionAnswer answer = resolutions.propose(proposal, Resolutions.Manner.SINGLY);
+        ResolutionAnswer answer = resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE);
         return answer instanceof ResolutionAnswer.AwaitingApproval(long id) ? approve(id, "bob") : answer;
     }
 
@@ -435,7 +435,7 @@ public final class StoreFixture implements AutoCloseable {
                 .proposals(List.of(proposal))
                 .getFirst()
                 .effect();
-        return resolutions.approve(proposal, effect, approver, Resolutions.Manner.SINGLY);
+        return resolutions.approve(proposal, effect, approver, Resolutions.DecisionMode.SINGLE);
     }
 
     /** For what the application's user may not do. */
@@ -468,7 +468,7 @@ public final class StoreFixture implements AutoCloseable {
     /** Computes the payment's balance and cases anew, as after a change of its rows. */
     public static PaymentBooks recount(DSLContext sql, String scope, String paymentId) {
         LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
-        payment.recount();
+        payment.markForRecount();
         return payment.books();
     }
 }

@@ -3,7 +3,7 @@ package dev.refundfence.ledger;
 import dev.refundfence.http.ApiDocument;
 import dev.refundfence.http.ClientLimits;
 import dev.refundfence.http.ErrorPage;
-import dev.refundfence.http.HeaderLimit;
+import dev.refundfence.http.HeaderLimitFilter;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.RequestAuthenticator;
 import dev.refundfence.http.SignedPaths;
@@ -40,7 +40,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @EnableScheduling
 @Import({
     ErrorPage.class,
-    HeaderLimit.class,
+    HeaderLimitFilter.class,
     LedgerTransactions.class,
     Book.class,
     Wallets.class,
@@ -56,10 +56,10 @@ class LedgerConfiguration implements WebMvcConfigurer {
                 "/ledger/v1/**",
                 new RequestAuthenticator(
                         settings.verifier(),
-                        nonces::take,
+                        nonces::tryRecord,
                         ClientLimits.UNLIMITED,
                         clock,
-                        RequestAuthenticator.Keys.NONE));
+                        RequestAuthenticator.BearerKeyResolver.NONE));
     }
 
     @Bean
@@ -69,7 +69,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
 
     @Bean
     WebhookSender webhookSender(Clock clock) {
-        return new HttpWebhookSender(clock, WebhookSender.AT_MOST);
+        return new HttpWebhookSender(clock, WebhookSender.TIMEOUT);
     }
 
     /** The background tasks that deliver each caller's webhooks. The command {@code verify} does not start them. */

@@ -102,7 +102,7 @@ record LedgerProperties(
             if (client.webhook() != null && client.webhook().isSet()) {
                 String key = "ledger.clients." + scope + ".webhook";
                 URI address = parseOrReport(key + ".url", client.webhook().url(), Webhook::address, errors);
-                byte[] secret = parseOrReport(key + ".secret", client.webhook().secret(), WebhookSecret::of, errors);
+                byte[] secret = parseOrReport(key + ".secret", client.webhook().secret(), WebhookSecret::decode, errors);
                 if (address != null && secret != null) {
                     webhooks.put(scope, Webhook.of(address, secret));
                 }

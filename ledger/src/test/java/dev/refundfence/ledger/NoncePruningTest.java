@@ -25,8 +25,8 @@ class NoncePruningTest {
         seen("needed", 610);
         seen("useless", 665);
         new NoncePruning(nonces, Duration.ofMinutes(5)).prune();
-        assertThat(nonces.take(client, "/p", "needed")).isFalse();
-        assertThat(nonces.take(client, "/p", "useless")).isTrue();
+        assertThat(nonces.tryRecord(client, "/p", "needed")).isFalse();
+        assertThat(nonces.tryRecord(client, "/p", "useless")).isTrue();
     }
 
     @Test

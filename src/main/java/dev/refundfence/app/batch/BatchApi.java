@@ -1,10 +1,10 @@
 package dev.refundfence.app.batch;
 
-import dev.refundfence.app.batch.BatchAnswer.BatchPage;
-import dev.refundfence.app.batch.BatchAnswer.BatchPreview;
-import dev.refundfence.app.batch.BatchAnswer.BatchProgress;
-import dev.refundfence.app.batch.BatchAnswer.LineAnswer;
-import dev.refundfence.app.batch.BatchAnswer.LinePage;
+import dev.refundfence.app.batch.BatchResponse.BatchPage;
+import dev.refundfence.app.batch.BatchResponse.BatchPreview;
+import dev.refundfence.app.batch.BatchResponse.BatchProgress;
+import dev.refundfence.app.batch.BatchResponse.LineResponse;
+import dev.refundfence.app.batch.BatchResponse.LinePage;
 import dev.refundfence.core.Worded;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemCode;
@@ -16,7 +16,7 @@ import dev.refundfence.store.batch.BatchUploads;
 import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.batch.Batches.Actor;
 import dev.refundfence.store.batch.LineResult;
-import dev.refundfence.store.batch.Verdict;
+import dev.refundfence.store.batch.LineVerdict;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,22 +34,22 @@ public final class BatchApi {
     private static final int DEFAULT_PAGE_SIZE = 100;
     private static final int MAX_PAGE_SIZE = 500;
 
-    private final BatchFiles files;
+    private final BatchFileService files;
     private final Batches batches;
     private final BatchReports reports;
 
-    BatchApi(BatchFiles files, Batches batches, BatchReports reports) {
+    BatchApi(BatchFileService files, Batches batches, BatchReports reports) {
         this.files = files;
         this.batches = batches;
         this.reports = reports;
     }
 
     /** Stores the file. Responds with 201 for a new batch, or 200 if the caller has a batch with the same bytes. */
-    public ResponseEntity<BatchAnswer> upload(Actor actor, String scope, @Nullable String name, InputStream bytes)
+    public ResponseEntity<BatchResponse> upload(Actor actor, String scope, @Nullable String name, InputStream bytes)
             throws IOException {
         try {
             BatchUploads.Uploaded uploaded = files.upload(scope, actor.operator(), name == null ? "" : name, bytes);
-            BatchAnswer batch = describe(actor, uploaded.batch());
+            BatchResponse batch = describe(actor, uploaded.batch());
             String list = actor.operator() == null ? "/v1/batches/" : "/operator/v1/batches/";
             return uploaded.isNew() ? Created.at(list + batch.id()).body(batch) : ResponseEntity.ok(batch);
         } catch (RefusedFileException refused) {
@@ -57,7 +57,7 @@ public final class BatchApi {
         }
     }
 
-    public BatchAnswer show(Actor actor, String id) {
+    public BatchResponse show(Actor actor, String id) {
         return describe(actor, find(actor, id));
     }
 
@@ -66,7 +66,7 @@ public final class BatchApi {
         List<Batch> page = batches.list(actor.scope(), cursor == null ? null : Long.valueOf(parseCursor(cursor)), size);
         return new BatchPage(
                 page.stream()
-                        .map(batch -> BatchAnswer.of(batch, actor.operator() != null, null, null))
+                        .map(batch -> BatchResponse.of(batch, actor.operator() != null, null, null))
                         .toList(),
                 page.size() < size ? null : "" + page.getLast().id());
     }
@@ -80,30 +80,30 @@ public final class BatchApi {
                 cursor == null ? 0 : parseCursor(cursor),
                 size);
         return new LinePage(
-                page.stream().map(LineAnswer::of).toList(),
+                page.stream().map(LineResponse::of).toList(),
                 page.size() < size ? null : "" + page.getLast().line());
     }
 
-    public BatchAnswer start(Actor actor, String id, String digest) {
+    public BatchResponse start(Actor actor, String id, String digest) {
         return describe(actor, batches.start(parseId(id), actor, digest));
     }
 
-    public BatchAnswer pause(Actor actor, String id, @Nullable String reason) {
+    public BatchResponse pause(Actor actor, String id, @Nullable String reason) {
         return describe(actor, batches.pause(parseId(id), actor, reason));
     }
 
-    public BatchAnswer resume(Actor actor, String id) {
+    public BatchResponse resume(Actor actor, String id) {
         return describe(actor, batches.resume(parseId(id), actor));
     }
 
-    public BatchAnswer cancel(Actor actor, String id, @Nullable String reason) {
+    public BatchResponse cancel(Actor actor, String id, @Nullable String reason) {
         return describe(actor, batches.cancel(parseId(id), actor, reason));
     }
 
     /** Streams the result file. A failure after its first bytes cuts the connection. */
     public void sendResult(Actor actor, String id, HttpServletResponse response) throws IOException {
         Batch batch = find(actor, id);
-        if (!BatchFiles.hasResult(batch)) {
+        if (!BatchFileService.hasResult(batch)) {
             throw new ProblemException(
                     BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
         }
@@ -116,26 +116,26 @@ public final class BatchApi {
                 .orElseThrow(() -> notFound(id));
     }
 
-    private BatchAnswer describe(Actor actor, Batches.Answer answer) {
+    private BatchResponse describe(Actor actor, Batches.Answer answer) {
         return switch (answer) {
             case Batches.Answer.Done done -> describe(actor, done.batch());
             case Batches.Answer.Refused refused ->
-                throw new ProblemException(code(refused.obstacle()), refused.message());
+                throw new ProblemException(code(refused.reason()), refused.message());
         };
     }
 
-    private BatchAnswer describe(Actor actor, Batch found) {
+    private BatchResponse describe(Actor actor, Batch found) {
         // The state is read together with the counts, so that a batch that has ended shows no waiting line.
         BatchReports.Progress progress = reports.progress(found.id());
         Batch batch = progress.batch();
-        return BatchAnswer.of(
+        return BatchResponse.of(
                 batch,
                 actor.operator() != null,
                 batch.digest() == null ? null : BatchPreview.of(reports.preview(batch.id())),
                 BatchProgress.of(progress));
     }
 
-    private static ProblemCode code(Batches.Obstacle obstacle) {
+    private static ProblemCode code(Batches.RefusalReason obstacle) {
         return switch (obstacle) {
             case NOT_FOUND -> RequestProblem.NOT_FOUND;
             case NOT_ALLOWED, AUTHOR_REMOVED -> BatchProblem.NOT_ALLOWED;
@@ -175,9 +175,9 @@ public final class BatchApi {
         return Integer.parseInt(cursor);
     }
 
-    private static Verdict parseVerdict(String word) {
+    private static LineVerdict parseVerdict(String word) {
         try {
-            return Worded.parse(Verdict.class, word);
+            return Worded.parse(LineVerdict.class, word);
         } catch (IllegalArgumentException unknown) {
             throw invalid("verdict must be ready, looks_repeated, known, duplicate or refused");
         }

@@ -1,12 +1,12 @@
 package dev.refundfence.app.check;
 
 import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
-import static dev.refundfence.app.check.Finding.Verdict.HELD;
+import static dev.refundfence.app.check.Finding.Verdict.KEPT;
 import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
 
 import dev.refundfence.app.check.Finding.Promise;
 import dev.refundfence.app.check.Finding.Verdict;
-import dev.refundfence.app.check.ProviderCheck.Subject;
+import dev.refundfence.app.check.ProviderCheck.PaymentUnderTest;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -37,13 +37,13 @@ public final class DifferenceCheck {
 
     private final ProviderGateway gateway;
     private final ProviderContract contract;
-    private final Subject subject;
+    private final PaymentUnderTest subject;
     private final Money captured;
     private final Consumer<String> progress;
     private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
 
     /** {@code captured} is the payment's amount. {@code progress} receives a line of text before each step. */
-    public DifferenceCheck(ProviderGateway gateway, Subject subject, Money captured, Consumer<String> progress) {
+    public DifferenceCheck(ProviderGateway gateway, PaymentUnderTest subject, Money captured, Consumer<String> progress) {
         this.gateway = gateway;
         this.contract = gateway.contract();
         this.subject = subject;
@@ -61,9 +61,9 @@ public final class DifferenceCheck {
                         Promise.CREDENTIALS,
                         why.reason() == StopReason.CREDENTIALS_REFUSED ? BROKEN : NOT_CHECKABLE,
                         why.text() + ". Check the keys, --payment, --captured and base-url.");
-            case PaymentRead.Shown shown -> {
-                addFinding(Promise.CREDENTIALS, HELD, "The payment can be read.");
-                if (shown.unsupported() == null) {
+            case PaymentRead.Described shown -> {
+                addFinding(Promise.CREDENTIALS, KEPT, "The payment can be read.");
+                if (shown.unsupportedReason() == null) {
                     refund(shown.captured(), Objects.requireNonNull(shown.total()));
                 }
             }
@@ -96,7 +96,7 @@ public final class DifferenceCheck {
                             + (before.pending() ? "another refund is still on its way" : "the payment is not captured")
                             + ". Take another payment, or try tomorrow.");
         } else if (contract.account()
-                .waitForBatch(Instant.now(), contract.longestCall())
+                .timeUntilBatchEnds(Instant.now(), contract.longestCall())
                 .isPositive()) {
             addFinding(
                     Promise.AMOUNTS,
@@ -104,7 +104,7 @@ public final class DifferenceCheck {
                     "No refund is made during the daily batch, "
                             + contract.account().noSends() + ".");
         } else {
-            Money amount = contract.terms().partial()
+            Money amount = contract.capabilities().partialRefunds()
                     ? new Money(ProviderCheck.smallestAmountMinor(contract, captured.currency()), captured.currency())
                     : captured;
             progress.accept("refunding " + amount);
@@ -125,10 +125,10 @@ public final class DifferenceCheck {
         long sentAt = System.nanoTime();
         while (true) {
             Duration waited = Duration.ofNanos(System.nanoTime() - sentAt);
-            RefundedTotal now = readPayment() instanceof PaymentRead.Shown shown ? shown.total() : null;
+            RefundedTotal now = readPayment() instanceof PaymentRead.Described shown ? shown.total() : null;
             long rise = now == null ? 0 : now.minor() - before.minor();
             if (rise != 0) {
-                Verdict verdict = rise == amount.minor() ? HELD : BROKEN;
+                Verdict verdict = rise == amount.minor() ? KEPT : BROKEN;
                 addFinding(
                         Promise.AMOUNTS,
                         verdict,
@@ -137,10 +137,10 @@ public final class DifferenceCheck {
                 addFinding(
                         Promise.LOST_REPLY,
                         verdict,
-                        verdict == HELD
+                        verdict == KEPT
                                 ? "The total shows the refund, without its reply."
                                 : "Do not go live; report it, with the output of --json.");
-                addFinding(Promise.DELAY, HELD, "It showed within " + (waited.toSeconds() + 1) + " s.");
+                addFinding(Promise.DELAY, KEPT, "It showed within " + (waited.toSeconds() + 1) + " s.");
                 return;
             }
             boolean isLate = now != null

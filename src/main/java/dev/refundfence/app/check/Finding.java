@@ -33,7 +33,7 @@ public record Finding(Promise promise, Verdict verdict, String text) {
 
     /** Whether the provider has kept a promise. */
     public enum Verdict {
-        HELD,
+        KEPT,
         BROKEN,
         NOT_CHECKABLE;
 

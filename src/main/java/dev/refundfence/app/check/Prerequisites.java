@@ -1,7 +1,7 @@
 package dev.refundfence.app.check;
 
 import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
-import static dev.refundfence.app.check.Finding.Verdict.HELD;
+import static dev.refundfence.app.check.Finding.Verdict.KEPT;
 import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
 
 import dev.refundfence.app.check.Finding.Promise;
@@ -30,12 +30,12 @@ final class Prerequisites {
                         ? unrefundable(missing.notSent().why())
                         : finding(NOT_CHECKABLE, "The payment could not be read.");
             }
-            case PaymentRead.Shown shown -> check(gateway, shown);
+            case PaymentRead.Described shown -> check(gateway, shown);
         };
     }
 
-    private static Finding check(ProviderGateway gateway, PaymentRead.Shown shown) {
-        String unsupported = shown.unsupported();
+    private static Finding check(ProviderGateway gateway, PaymentRead.Described shown) {
+        String unsupported = shown.unsupportedReason();
         if (unsupported != null) {
             return unrefundable(unsupported);
         }
@@ -45,7 +45,7 @@ final class Prerequisites {
         }
         List<String> unmet = gateway.unmetPrerequisites();
         return unmet.isEmpty()
-                ? finding(HELD, "Payments that are taken like this one can be refunded.")
+                ? finding(KEPT, "Payments that are taken like this one can be refunded.")
                 : finding(BROKEN, String.join(" ", unmet));
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.app.check;
 
 import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
-import static dev.refundfence.app.check.Finding.Verdict.HELD;
+import static dev.refundfence.app.check.Finding.Verdict.KEPT;
 import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
 
 import dev.refundfence.app.check.Finding.Promise;
@@ -14,7 +14,7 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
@@ -55,7 +55,7 @@ public final class ProviderCheck {
 
     private final ProviderGateway gateway;
     private final ProviderContract contract;
-    private final Subject subject;
+    private final PaymentUnderTest subject;
     private final Consumer<String> progress;
     private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
 
@@ -65,11 +65,11 @@ public final class ProviderCheck {
      * @param currency the payment's currency; null to read it from the provider
      * @param maxWait the longest wait for a refund to become visible, and for a webhook
      */
-    public record Subject(
+    public record PaymentUnderTest(
             String provider, String payment, @Nullable String currency, Duration maxWait) {}
 
     /** {@code progress} receives a line of text before each step. */
-    public ProviderCheck(ProviderGateway gateway, Subject subject, Consumer<String> progress) {
+    public ProviderCheck(ProviderGateway gateway, PaymentUnderTest subject, Consumer<String> progress) {
         this.gateway = gateway;
         this.contract = gateway.contract();
         this.subject = subject;
@@ -103,12 +103,12 @@ public final class ProviderCheck {
     private @Nullable Money readPayment() {
         String currency = subject.currency();
         int earlierRefunds = 0;
-        if (contract.terms().readsPayment()) {
+        if (contract.capabilities().readsPayment()) {
             progress.accept("reading the payment");
             PaymentResult result = gateway.readPayment(new PaymentQuery(
                     subject.provider(), gateway.account(), subject.payment(), new Money(0, "EUR"), null, null));
             findings.put(Promise.PREREQUISITES, Prerequisites.check(gateway, result.read()));
-            if (!(result.read() instanceof PaymentRead.Shown shown)) {
+            if (!(result.read() instanceof PaymentRead.Described shown)) {
                 addCredentialsFinding(((PaymentRead.NoAnswer) result.read()).notSent());
                 return null;
             }
@@ -117,13 +117,13 @@ public final class ProviderCheck {
             }
             currency = shown.captured().currency();
             earlierRefunds = result.refunds().size();
-        } else if (contract.terms().webhookIsProof()) {
+        } else if (contract.capabilities().webhookIsProof()) {
             addFinding(
                     Promise.PREREQUISITES,
                     NOT_CHECKABLE,
                     "This provider reports a refund's result only by webhook, so --listen must receive one.");
         } else {
-            addFinding(Promise.PREREQUISITES, HELD, "This provider has none.");
+            addFinding(Promise.PREREQUISITES, KEPT, "This provider has none.");
         }
         if (currency == null || !Money.isCurrency(currency)) {
             throw new IllegalArgumentException("--currency must name the payment's currency, such as EUR, because "
@@ -137,7 +137,7 @@ public final class ProviderCheck {
     static long smallestAmountMinor(ProviderContract contract, String currency) {
         int decimals = Money.decimals(currency);
         return BigDecimal.ONE
-                .movePointRight(decimals - contract.terms().exponents().getOrDefault(currency, decimals))
+                .movePointRight(decimals - contract.capabilities().exponents().getOrDefault(currency, decimals))
                 .longValueExact();
     }
 
@@ -147,7 +147,7 @@ public final class ProviderCheck {
     }
 
     /** Builds a send request under a new random key, with the provider's request body already rendered. */
-    static CallOrder order(ProviderGateway gateway, Subject subject, Money amount) {
+    static CallOrder order(ProviderGateway gateway, PaymentUnderTest subject, Money amount) {
         var key = new RefundKey(
                 new Scope("provider-check"), new OperationKey(UUID.randomUUID().toString()));
         Function<@Nullable String, CallOrder> withRenderedRequest = request -> new CallOrder(
@@ -174,13 +174,13 @@ public final class ProviderCheck {
             addFinding(Promise.CREDENTIALS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". Check base-url.");
             return null;
         }
-        addFinding(Promise.CREDENTIALS, HELD, "Every request that a refund needs was allowed.");
+        addFinding(Promise.CREDENTIALS, KEPT, "Every request that a refund needs was allowed.");
         if (outcome instanceof ProviderOutcome.Mismatch) {
             addFinding(Promise.AMOUNTS, BROKEN, "We asked for " + order.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT);
         } else if (outcome instanceof Declined || outcome instanceof Failed || outcome.namedRefundId() == null) {
             addFinding(Promise.AMOUNTS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". " + ADVICE_OTHER_PAYMENT);
         } else {
-            addFinding(Promise.AMOUNTS, HELD, "The reply repeats it. The dashboard must show " + order.amount() + " too.");
+            addFinding(Promise.AMOUNTS, KEPT, "The reply repeats it. The dashboard must show " + order.amount() + " too.");
             return outcome.namedRefundId();
         }
         return null;
@@ -202,7 +202,7 @@ public final class ProviderCheck {
         progress.accept("sending the same request again");
         ProviderResult again = gateway.send(order);
         if (id.equals(again.outcome().namedRefundId())) {
-            addFinding(Promise.KEY, HELD, "Both requests gave " + id + ". How long the key is kept was not checked.");
+            addFinding(Promise.KEY, KEPT, "Both requests gave " + id + ". How long the key is kept was not checked.");
         } else if (isUnanswered(again)) {
             addFinding(
                     Promise.KEY,
@@ -232,7 +232,7 @@ public final class ProviderCheck {
         // The check acts as if this reply were lost. Its id is used only to verify that the right refund is found.
         ProviderOutcome droppedOutcome = gateway.send(order).outcome();
         String id = droppedOutcome.namedRefundId();
-        Optional<Way> way = contract.lookup().way(false);
+        Optional<LookupWay> way = contract.lookup().bestWay(false);
         if (id == null) {
             addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The second refund's result is " + droppedOutcome.text() + ". Try again.");
         } else if (way.isPresent()) {
@@ -242,14 +242,14 @@ public final class ProviderCheck {
             if (!contract.key().resend().isAllowed()) {
                 addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "Without a look-up or a key, a webhook or a person must tell.");
             } else if (id.equals(gateway.send(order).outcome().namedRefundId())) {
-                addFinding(Promise.LOST_REPLY, HELD, "The resend gave the same refund, " + id + ".");
+                addFinding(Promise.LOST_REPLY, KEPT, "The resend gave the same refund, " + id + ".");
             } else {
                 addFinding(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT);
             }
         }
     }
 
-    private void pollUntilVisible(CallOrder order, Way way, String id, long sentAt) throws InterruptedException {
+    private void pollUntilVisible(CallOrder order, LookupWay way, String id, long sentAt) throws InterruptedException {
         Duration promised = contract.lookup().visibilityDelay();
         long repliedAt = System.nanoTime();
         while (true) {
@@ -261,11 +261,11 @@ public final class ProviderCheck {
                 long seconds = Duration.ofNanos(System.nanoTime() - sentAt).toSeconds() + 1;
                 addFinding(
                         Promise.DELAY,
-                        HELD,
+                        KEPT,
                         "It showed within " + seconds + " s; " + promised.toSeconds() + " s are allowed.");
                 addFinding(
                         Promise.LOST_REPLY,
-                        shows ? HELD : BROKEN,
+                        shows ? KEPT : BROKEN,
                         shows ? "Our key found " + id + "." : "It is listed without our key. " + ADVICE_REPORT);
                 return;
             }
@@ -287,14 +287,14 @@ public final class ProviderCheck {
     }
 
     private void checkLookUpById(String id) {
-        if (!contract.lookup().ways().contains(Way.PROVIDER_ID)) {
+        if (!contract.lookup().ways().contains(LookupWay.PROVIDER_ID)) {
             addFinding(Promise.BY_ID, NOT_CHECKABLE, "This provider has no look-up by id.");
             return;
         }
         progress.accept("looking the first refund up by its id");
         ProviderResult found = gateway.find(id);
         if (!found.reports().isEmpty()) {
-            addFinding(Promise.BY_ID, HELD, "So a refund from the dashboard can be confirmed.");
+            addFinding(Promise.BY_ID, KEPT, "So a refund from the dashboard can be confirmed.");
         } else {
             addFinding(
                     Promise.BY_ID,
@@ -321,7 +321,7 @@ public final class ProviderCheck {
             if (message instanceof WebhookMessage.Rejected rejected) {
                 addFinding(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
             } else if (message instanceof Authentic(ProviderEvent event)
-                    && id.equals(event.about().providerRefundId())) {
+                    && id.equals(event.refundRef().providerRefundId())) {
                 checkWebhook(event, order);
                 return;
             }
@@ -329,13 +329,13 @@ public final class ProviderCheck {
     }
 
     private void checkWebhook(ProviderEvent event, CallOrder order) {
-        ProviderOutcome reported = event.meaning().apply(order);
+        ProviderOutcome reported = event.outcomeFor().apply(order);
         addFinding(
                 Promise.WEBHOOK,
-                HELD,
-                "It is authentic" + (event.onlyNamesItsRefund() ? "." : ", and says " + reported.text() + "."));
-        if (!contract.terms().readsPayment() && contract.terms().webhookIsProof()) {
-            addFinding(Promise.PREREQUISITES, HELD, "The webhook that ends a refund arrives.");
+                KEPT,
+                "It is authentic" + (event.isChangeNotice() ? "." : ", and says " + reported.text() + "."));
+        if (!contract.capabilities().readsPayment() && contract.capabilities().webhookIsProof()) {
+            addFinding(Promise.PREREQUISITES, KEPT, "The webhook that ends a refund arrives.");
         }
         if (reported instanceof ProviderOutcome.Mismatch) {
             addFinding(Promise.AMOUNTS, BROKEN, "The webhook says " + reported.text() + ". " + ADVICE_REPORT);
@@ -345,7 +345,7 @@ public final class ProviderCheck {
         }
         // At a provider without a look-up, only our key in the webhook can identify a refund whose reply was lost.
         if (!contract.lookup().findsWithoutId()
-                && !order.providerKey().value().equals(event.about().providerKey())) {
+                && !order.providerKey().value().equals(event.refundRef().providerKey())) {
             addFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT);
         }
     }

@@ -3,7 +3,7 @@ package dev.refundfence.app.cli;
 import static dev.refundfence.app.cli.ApiClient.encode;
 
 import tools.jackson.databind.JsonNode;
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,6 +20,6 @@ final class Cancel extends PrintingCommand {
     @Override
     public Integer call() {
         JsonNode refund = ApiClient.forCaller().post("/refunds/" + encode(key) + "/cancel", null);
-        return print(refund, () -> Cells.fields(out(), refund));
+        return print(refund, () -> TextTables.fields(out(), refund));
     }
 }

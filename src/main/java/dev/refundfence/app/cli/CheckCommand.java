@@ -3,11 +3,11 @@ package dev.refundfence.app.cli;
 import dev.refundfence.app.check.DifferenceCheck;
 import dev.refundfence.app.check.Finding;
 import dev.refundfence.app.check.ProviderCheck;
-import dev.refundfence.app.check.ProviderCheck.Subject;
+import dev.refundfence.app.check.ProviderCheck.PaymentUnderTest;
 import dev.refundfence.app.check.WebhookListener;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.SettingsCheck;
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderGateway;
@@ -103,13 +103,13 @@ final class CheckCommand extends PrintingCommand {
         } catch (IllegalArgumentException malformed) {
             throw new IllegalArgumentException("--payment " + malformed.getMessage(), malformed);
         }
-        var subject = new Subject(name, payment, currency, Duration.ofSeconds(waitSeconds));
+        var subject = new PaymentUnderTest(name, payment, currency, Duration.ofSeconds(waitSeconds));
         String where =
                 " of %s, in the test account %s at %s.".formatted(payment, settings.account(), settings.baseUrl());
         List<Finding> findings;
-        if (gateway.contract().goesByDifference()) {
+        if (gateway.contract().looksUpByDifference()) {
             Money amount = captured(gateway);
-            printProgress("This refunds " + (gateway.contract().terms().partial() ? "the smallest amount" : "all") + where);
+            printProgress("This refunds " + (gateway.contract().capabilities().partialRefunds() ? "the smallest amount" : "all") + where);
             findings = new DifferenceCheck(gateway, subject, amount, step -> printProgress("  " + step)).run();
         } else {
             printProgress("This makes two tiny refunds" + where);
@@ -121,12 +121,12 @@ final class CheckCommand extends PrintingCommand {
                 json(type, findings),
                 () -> findings.forEach(finding -> out().printf(
                                 "%-31s %-14s %s%n",
-                                finding.promise().title(), finding.verdict().word(), Cells.clean(finding.text()))));
+                                finding.promise().title(), finding.verdict().word(), TextTables.clean(finding.text()))));
         boolean failed = findings.stream().anyMatch(finding -> switch (finding.promise()) {
-            case AMOUNTS, PREREQUISITES -> finding.verdict() != Finding.Verdict.HELD;
+            case AMOUNTS, PREREQUISITES -> finding.verdict() != Finding.Verdict.KEPT;
             default -> finding.verdict() == Finding.Verdict.BROKEN;
         });
-        return failed ? ExitStatus.WRONG : ExitStatus.DONE;
+        return failed ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
     }
 
     private Money captured(ProviderGateway gateway) {
@@ -135,7 +135,7 @@ final class CheckCommand extends PrintingCommand {
                     "--captured must be the payment's amount in minor units, such as 150000 for NT$1,500");
         }
         var amount = new Money(captured, Objects.requireNonNullElse(currency, WholeDollars.TWD));
-        String validationError = gateway.contract().terms().fault(amount);
+        String validationError = gateway.contract().capabilities().amountError(amount);
         if (validationError != null) {
             throw new IllegalArgumentException("--captured: " + validationError);
         }
@@ -157,7 +157,7 @@ final class CheckCommand extends PrintingCommand {
                     "--listen needs a port from 1 to 65535, and the setting webhook-secrets");
         }
         try {
-            return new WebhookListener(type.webhooks(settings), port);
+            return new WebhookListener(type.webhookReader(settings), port);
         } catch (IOException taken) {
             throw new IllegalArgumentException("--listen needs a free port, which " + port + " is not", taken);
         }

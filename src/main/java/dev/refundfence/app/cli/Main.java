@@ -1,7 +1,7 @@
 package dev.refundfence.app.cli;
 
 import dev.refundfence.app.settings.StartRefusedException;
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -98,10 +98,10 @@ public final class Main implements Runnable {
         PrintWriter err = line.getErr();
         return switch (e) {
             case NoResponseException missing -> printError(err, missing.getMessage(), ExitStatus.SERVICE_MISSING);
-            case RefusedException refused -> printError(err, refused.getMessage(), ExitStatus.WRONG);
-            case IllegalArgumentException wrong -> printError(err, wrong.getMessage(), ExitStatus.USAGE);
+            case RefusedException refused -> printError(err, refused.getMessage(), ExitStatus.FAILURE);
+            case IllegalArgumentException wrong -> printError(err, wrong.getMessage(), ExitStatus.USAGE_ERROR);
             default ->
-                StartRefusedException.within(e)
+                StartRefusedException.findIn(e)
                         .map(failure -> printError(err, failure.getMessage(), failure.getExitCode()))
                         .orElseGet(() -> printStackTrace(e, err));
         };
@@ -109,12 +109,12 @@ public final class Main implements Runnable {
 
     private static int printStackTrace(Exception e, PrintWriter err) {
         e.printStackTrace(err);
-        return ExitStatus.WRONG;
+        return ExitStatus.FAILURE;
     }
 
     /** Prints the message without control characters, which an argument or a file may contain, and returns {@code status}. */
     public static int printError(PrintWriter err, @Nullable String message, int status) {
-        ("refunds: " + message).lines().map(Cells::clean).forEach(err::println);
+        ("refunds: " + message).lines().map(TextTables::clean).forEach(err::println);
         err.flush();
         return status;
     }

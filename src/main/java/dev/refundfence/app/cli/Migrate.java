@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,14 +24,14 @@ final class Migrate implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DatabaseStart.migrate(
+        DatabaseStartup.migrate(
                 required("REFUNDS_DB_URL"),
                 required("REFUNDS_DB_MIGRATION_USER"),
                 migrationPassword(),
                 required("REFUNDS_DB_USER"),
                 System.getenv().getOrDefault("REFUNDS_DB_PASSWORD", ""));
         System.out.println("the tables are up to date");
-        return ExitStatus.DONE;
+        return ExitStatus.SUCCESS;
     }
 
     private static String migrationPassword() {

@@ -1,6 +1,6 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,7 +17,7 @@ abstract class PrintingCommand implements Callable<Integer> {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON.")
     boolean json;
 
-    /** Prints {@code answer} with {@code --json}, and otherwise runs {@code text}. Returns {@link ExitStatus#DONE}. */
+    /** Prints {@code answer} with {@code --json}, and otherwise runs {@code text}. Returns {@link ExitStatus#SUCCESS}. */
     int print(Object answer, Runnable text) {
         if (json) {
             out().println(answer);
@@ -25,7 +25,7 @@ abstract class PrintingCommand implements Callable<Integer> {
             text.run();
         }
         out().flush();
-        return ExitStatus.DONE;
+        return ExitStatus.SUCCESS;
     }
 
     PrintWriter out() {
@@ -35,7 +35,7 @@ abstract class PrintingCommand implements Callable<Integer> {
     /** Prints to standard error, because a script may read standard output as JSON. */
     void printProgress(String line) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println(Cells.clean(line));
+        err.println(TextTables.clean(line));
         err.flush();
     }
 }

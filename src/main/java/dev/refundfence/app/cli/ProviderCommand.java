@@ -2,7 +2,7 @@ package dev.refundfence.app.cli;
 
 import static dev.refundfence.app.cli.ApiClient.encode;
 
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ abstract class ProviderCommand extends PrintingCommand {
         String path = "/providers/" + encode(provider);
         ApiClient api = ApiClient.forOperator();
         JsonNode controls = changedControls.isEmpty() ? api.get(path) : update(api, path, changedControls);
-        return print(controls, () -> Cells.fields(out(), controls));
+        return print(controls, () -> TextTables.fields(out(), controls));
     }
 
     @Command(
@@ -107,7 +107,7 @@ abstract class ProviderCommand extends PrintingCommand {
             if (current.path("sends_paused").asBoolean()) {
                 body.put("changed_at", current.path("changed_at").asString());
                 printProgress("Lifting this pause:");
-                Cells.fields(spec.commandLine().getErr(), current);
+                TextTables.fields(spec.commandLine().getErr(), current);
                 spec.commandLine().getErr().flush();
             }
             return api.put(path, body);

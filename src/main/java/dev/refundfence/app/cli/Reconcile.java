@@ -89,7 +89,7 @@ final class Reconcile extends PrintingCommand {
             statement = statement(api, path);
         }
         print(statement, new StatementText(out(), statement)::print);
-        return statement.path("open").asLong() == 0 ? ExitStatus.DONE : ExitStatus.WRONG;
+        return statement.path("open").asLong() == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
     /** Runs before the upload, because the exit status of a usage error, 2, promises that nothing was stored. */
@@ -99,7 +99,7 @@ final class Reconcile extends PrintingCommand {
         }
         try {
             Optional.ofNullable(reason).ifPresent(Settlements::checkReason);
-            Optional.ofNullable(since).ifPresent(Settlements::since);
+            Optional.ofNullable(since).ifPresent(Settlements::parseSince);
         } catch (ProblemException wrong) {
             throw new IllegalArgumentException("--" + wrong.problem().detail(), wrong);
         }

@@ -3,7 +3,7 @@ package dev.refundfence.app.cli;
 import static dev.refundfence.app.cli.ApiClient.encode;
 
 import org.springframework.http.HttpMethod;
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
@@ -116,8 +116,8 @@ final class Submit implements Callable<Integer> {
         api.get("/batches?limit=1");
         String path = "/batches?name=" + encode(input.name()) + (scope == null ? "" : "&scope=" + encode(scope));
         Reply reply;
-        try (Bar bar = new Bar("uploading bytes", input.size())) {
-            reply = api.upload(path, input, bar::reach);
+        try (ProgressDisplay bar = new ProgressDisplay("uploading bytes", input.size())) {
+            reply = api.upload(path, input, bar::stepTo);
         }
         if (reply.status() == 413 || reply.status() == 422) {
             throw new IllegalArgumentException(reply.code() + ": " + reply.detail());
@@ -146,7 +146,7 @@ final class Submit implements Callable<Integer> {
         }
         JsonNode batch = first;
         long answeredAt = System.nanoTime();
-        try (Bar bar = new Bar(task, first.path("lines").asLong())) {
+        try (ProgressDisplay bar = new ProgressDisplay(task, first.path("lines").asLong())) {
             for (long pause = FIRST_POLL.toMillis();
                     condition.test(batch);
                     pause = Math.min(2 * pause, SLOWEST_POLL.toMillis())) {
@@ -155,13 +155,13 @@ final class Submit implements Callable<Integer> {
                     Reply reply = requireFinalAnswer(api.send(HttpMethod.GET, "/batches/" + first.path("id"), null));
                     batch = api.requireSuccess(reply);
                     answeredAt = System.nanoTime();
-                    bar.reach(done.applyAsLong(batch));
-                    bar.say(hasState(batch, "running") ? formatCounts(batch.at("/progress/outcomes")) : "");
+                    bar.stepTo(done.applyAsLong(batch));
+                    bar.setMessage(hasState(batch, "running") ? formatCounts(batch.at("/progress/outcomes")) : "");
                 } catch (NoResponseException outage) {
                     if (System.nanoTime() - answeredAt > LONGEST_OUTAGE.toNanos()) {
                         throw outage;
                     }
-                    bar.say("no answer; trying again");
+                    bar.setMessage("no answer; trying again");
                 }
             }
         }
@@ -267,18 +267,18 @@ final class Submit implements Callable<Integer> {
             print("an operator must decide: " + formatCounts(batch.at("/progress/needs_person")));
         }
         if (!batch.path("checked_lines").equals(batch.path("lines"))) {
-            return ExitStatus.WRONG;
+            return ExitStatus.FAILURE;
         }
         Path saved = saveResult(api, batch);
         print("result: " + saved);
         if (!batch.hasNonNull("ended_at")) {
-            return ExitStatus.WAITS;
+            return ExitStatus.NEEDS_OPERATOR;
         }
         // The result file is counted, and not the batch's outcomes, because a line that was skipped for its known key
         // is paid only if the earlier refund under that key has succeeded.
         long unpaid = batch.path("lines").asLong() - countSucceededLines(saved);
         print(unpaid == 0 ? "every line is paid" : unpaid + " lines are not paid; the result says why");
-        return unpaid == 0 ? ExitStatus.DONE : ExitStatus.WRONG;
+        return unpaid == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
     private Path saveResult(ApiClient api, JsonNode batch) throws IOException {
@@ -333,7 +333,7 @@ final class Submit implements Callable<Integer> {
 
     private void print(String line) {
         PrintWriter out = spec.commandLine().getOut();
-        out.println("  " + Cells.clean(line));
+        out.println("  " + TextTables.clean(line));
         out.flush();
     }
 }

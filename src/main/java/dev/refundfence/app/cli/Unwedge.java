@@ -45,7 +45,7 @@ final class Unwedge implements Callable<Integer> {
                         ? "  its run was ended, and another one started"
                         : "  it had no run, and one was started; a queued refund still waits for its turn");
         out.flush();
-        return ExitStatus.DONE;
+        return ExitStatus.SUCCESS;
     }
 
     private String callerName() {

@@ -1,9 +1,9 @@
 package dev.refundfence.app.cli;
 
-import dev.refundfence.app.startup.DatabaseStart;
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.text.TextTables;
 import dev.refundfence.store.database.DatabaseLogin;
-import dev.refundfence.store.operations.BookAudit.BookDifference;
+import dev.refundfence.store.operations.ConsistencyCheck.Inconsistency;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -30,16 +30,16 @@ final class Verify extends PrintingCommand {
 
     @Override
     public Integer call() {
-        Findings findings = DatabaseStart.readBooks(
+        Findings findings = DatabaseStartup.audit(
                 login(System.getenv()),
-                audit -> new Findings(audit.differences(), audit.openCases(), audit.webhookGaps()));
+                audit -> new Findings(audit.findInconsistencies(), audit.openCases(), audit.webhookGaps()));
         return report(findings, out());
     }
 
-    record Findings(List<BookDifference> differences, int openCases, List<String> webhookGaps) {}
+    record Findings(List<Inconsistency> differences, int openCases, List<String> webhookGaps) {}
 
     int report(Findings findings, PrintWriter out) {
-        List<BookDifference> differences = findings.differences();
+        List<Inconsistency> differences = findings.differences();
         if (json) {
             out.println(JsonMapper.shared()
                     .writeValueAsString(new TreeMap<>(Map.of(
@@ -50,7 +50,7 @@ final class Verify extends PrintingCommand {
                             "webhook_gaps",
                             findings.webhookGaps()))));
         } else {
-            differences.forEach(found -> out.println(Cells.clean(found.where() + ": " + found.what() + " is "
+            differences.forEach(found -> out.println(TextTables.clean(found.where() + ": " + found.what() + " is "
                     + found.stored() + ", recomputed " + found.recomputed())));
             out.println(differences.isEmpty() ? "our records are consistent" : "differences: " + differences.size());
             out.println("open cases: " + findings.openCases() + (findings.openCases() == 0 ? "" : "; see the desk"));
@@ -62,7 +62,7 @@ final class Verify extends PrintingCommand {
                     + " ./refunds reconcile");
         }
         out.flush();
-        return differences.isEmpty() ? ExitStatus.DONE : ExitStatus.WRONG;
+        return differences.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
     private static DatabaseLogin login(Map<String, String> environment) {

@@ -2,7 +2,7 @@ package dev.refundfence.app.cli;
 
 import static dev.refundfence.app.cli.ApiClient.encode;
 
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,11 +28,11 @@ final class WebhookGapCommand extends PrintingCommand {
                 out().println("No webhook gap is open.");
                 return;
             }
-            Cells.print(out(), answer.path("items"), "provider version from until");
+            TextTables.print(out(), answer.path("items"), "provider version from until");
             for (JsonNode gap : answer.path("items")) {
                 if (gap.hasNonNull("proposal")) {
                     out().printf("%nWaits for ./refunds webhook-gap approve or reject%n");
-                    Cells.fields(out(), gap.path("proposal"));
+                    TextTables.fields(out(), gap.path("proposal"));
                 }
             }
         });
@@ -85,6 +85,6 @@ final class WebhookGapCommand extends PrintingCommand {
         return print(
                 outcome,
                 () -> out().println("  resolution " + outcome.path("id").asLong() + ": "
-                        + Cells.clean(outcome.path("status").asString())));
+                        + TextTables.clean(outcome.path("status").asString())));
     }
 }

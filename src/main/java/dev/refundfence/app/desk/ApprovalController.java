@@ -6,7 +6,7 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -17,7 +17,7 @@ import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Subject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -67,24 +67,24 @@ class ApprovalController {
      * @param requestedBy the operator who requested the refund; null if its caller did
      * @param other the payment's other refunds and outside money, of which the approver is warned
      */
-    record Waiting(
+    record HeldRefund(
             RefundDetails.Refund refund,
             @Nullable String reason,
             @Nullable String requestedBy,
             StoredPayment stored,
             OtherMoney other,
-            Seen seen) {}
+            ShownProposal seen) {}
 
     /**
      * The proposal that a page has shown. The form sends it back, and the approval is refused if the proposal's effect
      * has changed since.
      */
-    record Seen(String scope, String key, long proposal, String effect) {
+    record ShownProposal(String scope, String key, long proposal, String effect) {
 
         /** Parses {@link #value}. A malformed text gives the proposal id 0, which does not exist and so is refused. */
-        static Seen read(String value) {
+        static ShownProposal read(String value) {
             String[] parts = (value + "///").split("/", -1);
-            return new Seen(parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
+            return new ShownProposal(parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
         }
 
         /** The value of the form's checkbox or hidden field. */
@@ -95,15 +95,15 @@ class ApprovalController {
 
     @GetMapping(LIST)
     String list(@RequestParam Map<String, String> given, CurrentUser user, Model model) {
-        Query query = Query.of(given, List.of("after"));
+        ListFilters query = ListFilters.of(given, List.of("after"));
         List<OpenReview> found = work.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
-        List<Waiting> waiting = found.stream()
+        List<HeldRefund> waiting = found.stream()
                 .limit(PAGE_SIZE)
-                .flatMap(item -> Stream.ofNullable(waiting(RefundViews.key(item.scope(), Labels.name(item)))))
+                .flatMap(item -> Stream.ofNullable(waiting(RefundViews.key(item.scope(), Labels.itemName(item)))))
                 .toList();
-        List<Waiting> ofOthers =
+        List<HeldRefund> ofOthers =
                 waiting.stream().filter(refund -> !isOwn(refund, user)).toList();
-        List<Waiting> withoutWarning = ofOthers.stream()
+        List<HeldRefund> withoutWarning = ofOthers.stream()
                 .filter(refund -> refund.other().equals(OtherMoney.NONE))
                 .toList();
         model.addAttribute("waiting", waiting)
@@ -112,14 +112,14 @@ class ApprovalController {
                 .addAttribute(
                         "sums",
                         user.sums(withoutWarning.stream()
-                                .map(Waiting::refund)
+                                .map(HeldRefund::refund)
                                 .map(refund -> new Money(refund.amountMinor(), refund.currency()))
                                 .toList()));
         if (found.size() > PAGE_SIZE) {
             OpenReview last = found.get(PAGE_SIZE - 1);
             model.addAttribute(
                     "later",
-                    query.after(new PageCursor(last.since(), last.id())).at(LIST));
+                    query.after(new PageCursor(last.since(), last.id())).toUrl(LIST));
         }
         return "approvals";
     }
@@ -132,10 +132,10 @@ class ApprovalController {
             Model model,
             RedirectAttributes redirect) {
         RefundKey refund = RefundViews.key(scope, key);
-        Waiting waiting = waiting(refund);
+        HeldRefund waiting = waiting(refund);
         if (waiting == null) {
-            Notice.refused(redirect, message("approvals.not_waiting"));
-            return "redirect:" + user.link(scope, key);
+            Notice.flashRefusal(redirect, message("approvals.not_waiting"));
+            return "redirect:" + user.refundLink(scope, key);
         }
         model.addAttribute("it", waiting)
                 .addAttribute("own", isOwn(waiting, user))
@@ -154,25 +154,25 @@ class ApprovalController {
     }
 
     /** Null unless the refund is held for an approval. */
-    private @Nullable Waiting waiting(RefundKey key) {
+    private @Nullable HeldRefund waiting(RefundKey key) {
         // Read before the details. If the refund changes in between, the form carries the older effect and is refused,
         // so nobody approves facts that the page did not show.
-        Standing standing = resolutions.standing(new Subject.OfRefund(key));
+        ReviewState standing = resolutions.reviewState(new Subject.OfRefund(key));
         RefundDetails details = refunds.details(key);
         if (standing == null
                 || standing.proposal() == null
                 || details == null
-                || !Hold.APPROVAL.word().equals(details.hold())) {
+                || !HoldReason.APPROVAL.word().equals(details.hold())) {
             return null;
         }
         RefundDetails.Refund refund = details.refund();
-        return new Waiting(
+        return new HeldRefund(
                 refund,
                 Objects.requireNonNull(refunds.find(key)).extras().reason(),
                 details.requestedBy(),
                 payments.find(key.scope(), refund.paymentId()).orElseThrow(),
                 standing.otherMoney(),
-                new Seen(
+                new ShownProposal(
                         refund.scope(),
                         refund.operationKey(),
                         standing.proposal(),
@@ -196,25 +196,25 @@ class ApprovalController {
             boolean approves,
             CurrentUser user,
             RedirectAttributes redirect,
-            Consumer<Seen> decision) {
+            Consumer<ShownProposal> decision) {
         String[] chosen = Objects.requireNonNullElse(
                 form.getParameterValues(form.getParameter("all") == null ? "refund" : "listed"), new String[0]);
         if (chosen.length == 0 || chosen.length > PAGE_SIZE) {
-            Notice.refused(
+            Notice.flashRefusal(
                     redirect, message(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE_SIZE));
             return "redirect:" + LIST;
         }
         List<Message> refusals = new ArrayList<>();
         String next = LIST;
         for (String refund : chosen) {
-            Seen seen = Seen.read(refund);
+            ShownProposal seen = ShownProposal.read(refund);
             try {
 
-                next = form.getParameter("alone") == null ? LIST : user.link(seen.scope(), seen.key());
+                next = form.getParameter("alone") == null ? LIST : user.refundLink(seen.scope(), seen.key());
                 decision.accept(seen);
             } catch (ProblemException refused) {
                 String which = message(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
-                refusals.add(Message.clause(refused.problem()).after(which));
+                refusals.add(Message.asClause(refused.problem()).prefixedWith(which));
             }
         }
         int count = chosen.length - refusals.size();
@@ -226,7 +226,7 @@ class ApprovalController {
         return "redirect:" + next;
     }
 
-    private static boolean isOwn(Waiting refund, CurrentUser user) {
+    private static boolean isOwn(HeldRefund refund, CurrentUser user) {
         return user.name().equalsIgnoreCase(refund.requestedBy());
     }
 }

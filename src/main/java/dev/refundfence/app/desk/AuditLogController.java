@@ -42,10 +42,10 @@ class AuditLogController {
             .toList();
 
     private final AuditLog log;
-    private final Downloads downloads;
+    private final CsvExports downloads;
     private final List<String> operators;
 
-    AuditLogController(AuditLog log, Downloads downloads, RefundsProperties properties) {
+    AuditLogController(AuditLog log, CsvExports downloads, RefundsProperties properties) {
         this.log = log;
         this.downloads = downloads;
         this.operators = properties.operators().stream()
@@ -57,9 +57,9 @@ class AuditLogController {
 
     @GetMapping(PATH)
     String list(@RequestParam Map<String, String> parameters, CurrentUser user, Model model) {
-        Query given = Query.of(parameters, FILTERS);
-        Days days = Days.of(given, user.zone());
-        Query query = days.in(given).with("after", "");
+        ListFilters given = ListFilters.of(parameters, FILTERS);
+        DayRange days = DayRange.of(given, user.zone());
+        ListFilters query = days.applyTo(given).with("after", "");
         // One extra entry shows whether another page follows.
         List<Entry> entries = log.page(filter(query, days), given.after(), PAGE_SIZE + 1);
         model.addAttribute("query", query)
@@ -71,7 +71,7 @@ class AuditLogController {
                 .addAttribute(
                         "older",
                         entries.size() > PAGE_SIZE
-                                ? query.after(entries.get(PAGE_SIZE - 1).cursor()).at(PATH)
+                                ? query.after(entries.get(PAGE_SIZE - 1).cursor()).toUrl(PATH)
                                 : null);
         return "audit";
     }
@@ -79,10 +79,10 @@ class AuditLogController {
     @GetMapping(PATH + ".csv")
     void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
-        Query query = Query.of(parameters, FILTERS);
-        Days days = Days.of(query, user.zone());
+        ListFilters query = ListFilters.of(parameters, FILTERS);
+        DayRange days = DayRange.of(query, user.zone());
         AuditLog.Filter filter = filter(query, days);
-        downloads.send(user, "audit-log", query, response, COLUMNS, csv -> {
+        downloads.export(user, "audit-log", query, response, COLUMNS, csv -> {
             List<Entry> batch = log.page(filter, null, EXPORT_PAGE_SIZE);
             while (!batch.isEmpty()) {
                 batch.forEach(entry -> write(csv, entry, days.zone()));
@@ -93,21 +93,21 @@ class AuditLogController {
 
     private static void write(CsvWriter csv, Entry entry, ZoneId zone) {
         csv.row(
-                Downloads.time(entry.at(), zone),
+                CsvExports.time(entry.at(), zone),
                 entry.operator(),
                 entry.action(),
                 entry.detail(),
                 entry.scope(),
                 entry.operationKey(),
-                Downloads.amount(entry.amount()),
+                CsvExports.amount(entry.amount()),
                 entry.amount() == null ? null : entry.amount().currency(),
                 entry.reason(),
                 entry.evidence(),
                 entry.paymentId());
     }
 
-    private static AuditLog.Filter filter(Query query, Days days) {
-        String action = query.read("action", word -> ACTIONS.contains(word) ? word : null, "filter.offered");
+    private static AuditLog.Filter filter(ListFilters query, DayRange days) {
+        String action = query.parse("action", word -> ACTIONS.contains(word) ? word : null, "filter.offered");
         return new AuditLog.Filter(query.get("who"), action, query.get("key"), days.start(), days.end());
     }
 }

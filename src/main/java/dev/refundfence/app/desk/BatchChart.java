@@ -1,6 +1,6 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.store.batch.BatchReports.Point;
+import dev.refundfence.store.batch.BatchReports.ChartPoint;
 import dev.refundfence.store.batch.BatchReports.Progress;
 import dev.refundfence.store.batch.LineResult.Outcome;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param expectedEnd null if no end can be estimated
  */
 record BatchChart(
-        Progress progress, List<Point> points, @Nullable Instant expectedEnd) {
+        Progress progress, List<ChartPoint> points, @Nullable Instant expectedEnd) {
 
     private static final double WIDTH = 240;
     private static final double HEIGHT = 40;
@@ -88,7 +88,7 @@ record BatchChart(
 
     /** The points of the SVG polygon under the curve of paid refunds. */
     public String paidArea() {
-        return area(Point::paid);
+        return area(ChartPoint::paid);
     }
 
     /** The points of the SVG polygon under the curve of all ended refunds. The paid area is drawn over it. */
@@ -98,12 +98,12 @@ record BatchChart(
 
     /** The points of the SVG line from now to the expected end, when all waiting lines will have ended. */
     public String forecast() {
-        Point now = points.getLast();
+        ChartPoint now = points.getLast();
         int ended = now.paid() + now.unpaid();
         return svgPoint(now.at(), ended) + " " + svgPoint(end(), ended + lines(Outcome.WAITING));
     }
 
-    private String area(ToIntFunction<Point> lines) {
+    private String area(ToIntFunction<ChartPoint> lines) {
         return points.stream()
                         .map(point -> svgPoint(point.at(), lines.applyAsInt(point)))
                         .collect(Collectors.joining(" "))

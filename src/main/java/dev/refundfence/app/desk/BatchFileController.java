@@ -2,7 +2,7 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.message;
 
-import dev.refundfence.app.batch.BatchFiles;
+import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.batch.RefusedFileException;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.store.batch.Batch;
@@ -31,12 +31,12 @@ class BatchFileController {
 
     static final String UPLOAD = "/desk/batches/upload";
 
-    private final BatchFiles files;
+    private final BatchFileService files;
     private final Batches batches;
-    private final Downloads downloads;
+    private final CsvExports downloads;
     private final Set<String> scopes;
 
-    BatchFileController(BatchFiles files, Batches batches, Downloads downloads, RefundsProperties properties) {
+    BatchFileController(BatchFileService files, Batches batches, CsvExports downloads, RefundsProperties properties) {
         this.files = files;
         this.batches = batches;
         this.downloads = downloads;
@@ -46,7 +46,7 @@ class BatchFileController {
     @GetMapping("/desk/batches/new")
     String form(Model model) {
         model.addAttribute(
-                "scopes", scopes.stream().filter(VisibleCallers::include).toList());
+                "scopes", scopes.stream().filter(VisibleCallers::isVisible).toList());
         return "batch-upload";
     }
 
@@ -58,21 +58,21 @@ class BatchFileController {
             Model model,
             RedirectAttributes redirect)
             throws IOException, ServletException {
-        Part file = Uploads.file(request);
+        Part file = UploadConfiguration.file(request);
         if (file == null || file.getSubmittedFileName() == null) {
-            throw DeskProblem.DESK_FORM.because("batch_upload.no_file");
+            throw DeskProblem.DESK_FORM.exception("batch_upload.no_file");
         }
         try (InputStream bytes = file.getInputStream()) {
             Uploaded uploaded = files.upload(scope, user.name(), file.getSubmittedFileName(), bytes);
             if (!uploaded.isNew()) {
-                Notice.done(redirect, message("batch_upload.same_file"));
+                Notice.flashSuccess(redirect, message("batch_upload.same_file"));
             }
-            return BatchPagesController.back(uploaded.batch().id());
+            return BatchPagesController.redirectToBatch(uploaded.batch().id());
         } catch (RefusedFileException refused) {
             Message why = new Message(
-                    Message.gist(refused.code().word()), Message.sentence(String.valueOf(refused.getMessage())));
+                    Message.translatedSummary(refused.code().word()), Message.toSentence(String.valueOf(refused.getMessage())));
             model.addAttribute("scope", scope)
-                    .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.after(message("batch_upload.refused"))));
+                    .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.prefixedWith(message("batch_upload.refused"))));
             return form(model);
         }
     }
@@ -80,8 +80,8 @@ class BatchFileController {
     @GetMapping("/desk/batch.csv")
     void result(@RequestParam long id, CurrentUser user, HttpServletResponse response) throws IOException {
         Batch batch = batches.find(id)
-                .filter(BatchFiles::hasResult)
-                .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.because("batch.no_result"));
-        downloads.send(user, "batch-" + id, new Query(Map.of()), response, bytes -> files.writeResult(batch, bytes));
+                .filter(BatchFileService::hasResult)
+                .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("batch.no_result"));
+        downloads.export(user, "batch-" + id, new ListFilters(Map.of()), response, bytes -> files.writeResult(batch, bytes));
     }
 }

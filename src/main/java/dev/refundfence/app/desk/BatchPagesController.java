@@ -13,7 +13,7 @@ import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.batch.Batches.Actor;
 import dev.refundfence.store.batch.Batches.Answer;
 import dev.refundfence.store.batch.LineResult;
-import dev.refundfence.store.batch.Verdict;
+import dev.refundfence.store.batch.LineVerdict;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.query.WorkList;
@@ -60,11 +60,11 @@ class BatchPagesController {
      */
     record Group(String cause, int count, @Nullable String form) {
 
-        static Group of(BatchReports.Group group, long batch, CurrentUser user) {
+        static Group of(BatchReports.CauseCount group, long batch, CurrentUser user) {
             String cause = group.cause().equals(WaitingRefunds.TOP_UP)
                     ? WorkList.LOW_BALANCE
-                    : group.cause().replaceFirst("^" + WaitingRefunds.REVIEW, "");
-            return new Group(cause, group.lines(), InboxController.form(cause, batch, user));
+                    : group.cause().replaceFirst("^" + WaitingRefunds.REVIEW_PREFIX, "");
+            return new Group(cause, group.lines(), InboxController.decideTogetherUrl(cause, batch, user));
         }
     }
 
@@ -125,7 +125,7 @@ class BatchPagesController {
                 .map(Total::provider)
                 .distinct()
                 .filter(provider -> batch.state() == Batch.State.RUNNING
-                        && controls.of(provider).sendsPaused())
+                        && controls.get(provider).sendsPaused())
                 .toList();
         Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
         return page.addObject("chart", new BatchChart(progress, reports.series(batch.id(), PLOT_STEPS), expectedEnd))
@@ -152,22 +152,22 @@ class BatchPagesController {
                         preview.lines().entrySet().stream()
                                 .collect(
                                         Collectors.toMap(count -> count.getKey().word(), count -> count.getValue())))
-                .addObject("repeated", reports.lines(id, Verdict.LOOKS_REPEATED, 0, PREVIEWED_LINES))
-                .addObject("refused", reports.lines(id, Verdict.REFUSED, 0, PREVIEWED_LINES))
-                .addObject("ready", reports.lines(id, Verdict.READY, 0, PREVIEWED_LINES / 2));
+                .addObject("repeated", reports.lines(id, LineVerdict.LOOKS_REPEATED, 0, PREVIEWED_LINES))
+                .addObject("refused", reports.lines(id, LineVerdict.REFUSED, 0, PREVIEWED_LINES))
+                .addObject("ready", reports.lines(id, LineVerdict.READY, 0, PREVIEWED_LINES / 2));
     }
 
     @GetMapping("/desk/batch/lines")
     String lines(
             @RequestParam long id,
-            @RequestParam @Nullable Verdict verdict,
+            @RequestParam @Nullable LineVerdict verdict,
             @RequestParam(defaultValue = "0") int after,
             Model model) {
         Batch batch = find(id);
         List<LineResult> lines = reports.lines(id, verdict, after, PAGE_SIZE);
         model.addAttribute("batch", batch)
                 .addAttribute("verdict", verdict)
-                .addAttribute("verdicts", Verdict.values())
+                .addAttribute("verdicts", LineVerdict.values())
                 .addAttribute("lines", lines)
                 .addAttribute(
                         "next", lines.size() < PAGE_SIZE ? null : lines.getLast().line());
@@ -183,9 +183,9 @@ class BatchPagesController {
             CurrentUser user,
             RedirectAttributes redirect) {
         if (!repeatsMeant
-                && !reports.lines(find(id).id(), Verdict.LOOKS_REPEATED, 0, 1).isEmpty()) {
-            Notice.refused(redirect, message("batch.repeats_unconfirmed"));
-            return back(id);
+                && !reports.lines(find(id).id(), LineVerdict.LOOKS_REPEATED, 0, 1).isEmpty()) {
+            Notice.flashRefusal(redirect, message("batch.repeats_unconfirmed"));
+            return redirectToBatch(id);
         }
         return showResult(id, batches.start(id, Actor.operator(user.name()), digest), message("batch.approved"), redirect);
     }
@@ -203,8 +203,8 @@ class BatchPagesController {
     String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
         Batch batch = find(id);
         if (batch.pause() != null && !batch.changedAt().equals(seen)) {
-            Notice.refused(redirect, message("batch.paused_again"));
-            return back(id);
+            Notice.flashRefusal(redirect, message("batch.paused_again"));
+            return redirectToBatch(id);
         }
         return showResult(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
     }
@@ -216,12 +216,12 @@ class BatchPagesController {
             @RequestParam String reason,
             CurrentUser user,
             RedirectAttributes redirect) {
-        ProvidersPageController.change(
+        ProvidersPageController.runAndRedirect(
                 message("low_balance.sending", Labels.provider(provider)),
                 () -> providers.reportTopUp(provider, reason, user.name()),
                 user,
                 redirect);
-        return back(id);
+        return redirectToBatch(id);
     }
 
     @GetMapping("/desk/batch/cancel")
@@ -241,28 +241,28 @@ class BatchPagesController {
             CurrentUser user,
             RedirectAttributes redirect) {
         if (!started && find(id).startedAt() != null) {
-            Notice.refused(redirect, message("batch_cancel.started_meanwhile"));
+            Notice.flashRefusal(redirect, message("batch_cancel.started_meanwhile"));
             return "redirect:/desk/batch/cancel?id=" + id;
         }
-        String why = ResolutionBody.text("reason", reason.strip());
+        String why = ResolutionBody.requireText("reason", reason.strip());
         return showResult(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
     }
 
     /** Shows a refusal or else the message {@code done}, if there is one, and returns to the batch's page. */
     private static String showResult(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
         if (answer instanceof Answer.Refused refused) {
-            Notice.refused(redirect, message("obstacle." + refused.obstacle().word()));
+            Notice.flashRefusal(redirect, message("obstacle." + refused.reason().word()));
         } else if (done != null) {
-            Notice.done(redirect, done);
+            Notice.flashSuccess(redirect, done);
         }
-        return back(id);
+        return redirectToBatch(id);
     }
 
-    static String back(long id) {
+    static String redirectToBatch(long id) {
         return "redirect:/desk/batch?id=" + id;
     }
 
     private Batch find(long id) {
-        return batches.find(id).orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.because("obstacle.not_found"));
+        return batches.find(id).orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("obstacle.not_found"));
     }
 }

@@ -18,8 +18,8 @@ import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Reviews.ProposalSummary;
-import dev.refundfence.store.review.Standing;
-import dev.refundfence.store.review.Standing.Choice;
+import dev.refundfence.store.review.ReviewState;
+import dev.refundfence.store.review.ReviewState.Choice;
 import dev.refundfence.store.review.Subject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -42,7 +42,7 @@ final class BulkForms {
     static final String ORPHANS = "orphans";
     static final String EVENTS = "events";
 
-    static final int MOST_ROWS = 100;
+    static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
     private static final int MAX_ROWS_BYTES = 130_000;
 
@@ -81,7 +81,7 @@ final class BulkForms {
                     kind,
                     rowsThatFit(rows),
                     choices,
-                    rows.size() == MOST_ROWS || rowsThatFit(rows).size() < rows.size());
+                    rows.size() == MAX_ROWS || rowsThatFit(rows).size() < rows.size());
         }
 
         private static List<Row> rowsThatFit(List<Row> rows) {
@@ -142,16 +142,16 @@ final class BulkForms {
     }
 
     /** Whether there is a form for this cause, and the user's role may send it. */
-    static boolean isOpenTo(String cause, CurrentUser user) {
+    static boolean isAvailableTo(String cause, CurrentUser user) {
         return switch (cause) {
-            case OpenReview.PROPOSED -> user.has("approver");
-            case WaitingRefunds.RETURNED, ORPHANS, EVENTS -> user.has("reviewer") || user.has("approver");
-            default -> user.has("reviewer") && isReview(cause);
+            case OpenReview.PROPOSED -> user.hasRole("approver");
+            case WaitingRefunds.RETURNED, ORPHANS, EVENTS -> user.hasRole("reviewer") || user.hasRole("approver");
+            default -> user.hasRole("reviewer") && isReview(cause);
         };
     }
 
     /** Builds the form for a cause. {@code batch} limits a form of reviews to one batch's refunds; null for all. */
-    BulkForm of(String cause, @Nullable Long batch, CurrentUser user) {
+    BulkForm forCause(String cause, @Nullable Long batch, CurrentUser user) {
         return switch (cause) {
             case OpenReview.PROPOSED -> new BulkForm("approve", proposals(user), List.of());
             case WaitingRefunds.RETURNED -> new BulkForm(cause, returns(user), List.of());
@@ -169,11 +169,11 @@ final class BulkForms {
     }
 
     private List<Row> deadEvents(CurrentUser user) {
-        return events.dead(null, MOST_ROWS).stream()
+        return events.dead(null, MAX_ROWS).stream()
                 .map(event -> new Row(
                         event.eventId(),
                         event.operationKey().isEmpty() ? event.eventId() : event.operationKey(),
-                        event.type().startsWith("refund.") ? user.link(event.scope(), event.operationKey()) : "",
+                        event.type().startsWith("refund.") ? user.refundLink(event.scope(), event.operationKey()) : "",
                         event.scope() + " · " + message("event." + event.type()),
                         null,
                         event.happenedAt()))
@@ -192,10 +192,10 @@ final class BulkForms {
         if (!isReview(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
-        Map<Subject, Standing> standings = new HashMap<>();
+        Map<Subject, ReviewState> standings = new HashMap<>();
         items(cause, batch)
                 .forEach(item -> standings.put(
-                        item.subject(), views.standing(RefundViews.key(item.scope(), Labels.name(item)))));
+                        item.subject(), views.standing(RefundViews.key(item.scope(), Labels.itemName(item)))));
         // The rows are read again after their versions. If a refund changes in between, its row carries the older
         // version and is refused, so nobody decides on facts that the page did not show.
         List<OpenReview> items = items(cause, batch).stream()
@@ -204,7 +204,7 @@ final class BulkForms {
         List<Row> rows = new ArrayList<>();
         Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
         for (OpenReview item : items) {
-            Standing standing = Objects.requireNonNull(standings.get(item.subject()));
+            ReviewState standing = Objects.requireNonNull(standings.get(item.subject()));
             standing.offered().forEach(choice -> offered.add(choice.resolution()));
             rows.add(row(
                     item.scope() + "/" + item.operationKey() + "/" + standing.version(),
@@ -259,12 +259,12 @@ final class BulkForms {
                 : message("many.other_refunds");
     }
 
-    private static String otherMoneyWarning(Standing standing) {
+    private static String otherMoneyWarning(ReviewState standing) {
         return standing.otherMoney().equals(OtherMoney.NONE) ? "" : message("many.other_refunds");
     }
 
     private List<Row> orphans() {
-        return reviews.recentOrphans(MOST_ROWS).stream()
+        return reviews.recentOrphans(MAX_ROWS).stream()
                 .map(orphan -> new Row(
                         "" + orphan.id(),
                         Objects.requireNonNullElse(orphan.providerRefundId(), message("many.report", orphan.id())),
@@ -278,7 +278,7 @@ final class BulkForms {
     }
 
     private List<OpenReview> items(String cause) {
-        return work.page(cause, WorkList.Order.AGE, 0, MOST_ROWS);
+        return work.page(cause, WorkList.SortOrder.AGE, 0, MAX_ROWS);
     }
 
     // The filter drops a batch's refunds whose decision awaits approval. They are still in review, but the inbox lists
@@ -286,18 +286,18 @@ final class BulkForms {
     private List<OpenReview> items(String cause, @Nullable Long batch) {
         return batch == null
                 ? items(cause)
-                : batches.refundsOf(batch, WaitingRefunds.REVIEW + cause, WaitingRefunds.MOST).stream()
+                : batches.openRefundsByCause(batch, WaitingRefunds.REVIEW_PREFIX + cause, WaitingRefunds.MAX_PER_GROUP).stream()
                         .flatMap(key -> Stream.ofNullable(work.find(key)))
                         .filter(item -> item.cause().equals(cause))
-                        .limit(MOST_ROWS)
+                        .limit(MAX_ROWS)
                         .toList();
     }
 
     private static Row row(String value, OpenReview item, String detail, String warning, CurrentUser user) {
         return new Row(
                 value,
-                Labels.name(item),
-                user.page(item),
+                Labels.itemName(item),
+                user.inboxItemLink(item),
                 detail,
                 new Money(item.amountMinor(), item.currency()),
                 item.since(),

@@ -2,7 +2,7 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.message;
 
-import dev.refundfence.app.operator.CallerLimits;
+import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.core.Money;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.math.BigDecimal;
@@ -49,10 +49,10 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
 
     /** Whether the operator may see only some callers, and so no page about the whole installation. */
     public boolean isLimited() {
-        return CallerLimits.isLimited();
+        return CallerAccessInterceptor.isLimited();
     }
 
-    public boolean has(String role) {
+    public boolean hasRole(String role) {
         return roles.contains(role);
     }
 
@@ -69,7 +69,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         Currency unit = Currency.getInstance(currency);
         int decimals = Math.max(0, unit.getDefaultFractionDigits());
         // Prices in Taiwan are whole dollars, although ISO 4217 gives them two decimals.
-        boolean isWhole = currency.equals(TypedAmount.TAIWAN_DOLLAR)
+        boolean isWhole = currency.equals(AmountField.TAIWAN_DOLLAR)
                 && minor.mod(BigInteger.TEN.pow(decimals)).signum() == 0;
         String symbol = unit.getSymbol(Locale.UK);
         return (minor.signum() < 0 ? "-" : "")
@@ -108,7 +108,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
     }
 
     /** Like {@link #time}, with seconds. */
-    public String moment(Instant time) {
+    public String timeWithSeconds(Instant time) {
         return Messages.dateFormat("format.moment").format(time.atZone(zone));
     }
 
@@ -116,7 +116,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return Messages.dateFormat("format.day").format(time.atZone(zone));
     }
 
-    public String clock(Instant time) {
+    public String timeOfDay(Instant time) {
         return CLOCK.format(time.atZone(zone));
     }
 
@@ -125,7 +125,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
     }
 
     /** Formats a duration in its largest useful unit: {@code 40 s}, {@code 5 min}, {@code 30 h}, {@code 3 days}. */
-    public String age(Duration time) {
+    public String duration(Duration time) {
         if (time.toMinutes() < 1) {
             return message("age.seconds", Math.max(0, time.toSeconds()));
         }
@@ -135,16 +135,16 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return time.toDays() < 2 ? message("age.hours", time.toHours()) : message("age.days", time.toDays());
     }
 
-    public String since(Instant time) {
-        return age(Duration.between(time, now));
+    public String timeSince(Instant time) {
+        return duration(Duration.between(time, now));
     }
 
-    public String until(Instant time) {
-        return age(Duration.between(now, time));
+    public String timeUntil(Instant time) {
+        return duration(Duration.between(now, time));
     }
 
     /** The address of a refund's page. */
-    public String link(String scope, String key) {
+    public String refundLink(String scope, String key) {
         return "/desk/refund?scope=" + encode(scope) + "&key=" + encode(key);
     }
 
@@ -153,9 +153,9 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
     }
 
     /** The address of an inbox entry's page: that of its refund, or of its payment if it is about no refund. */
-    public String page(OpenReview item) {
+    public String inboxItemLink(OpenReview item) {
         String key = item.operationKey();
-        return key == null ? paymentLink(item.scope(), item.paymentId()) : link(item.scope(), key);
+        return key == null ? paymentLink(item.scope(), item.paymentId()) : refundLink(item.scope(), key);
     }
 
     static String encode(String parameter) {

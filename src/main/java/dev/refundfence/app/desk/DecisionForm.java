@@ -7,7 +7,7 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
@@ -22,10 +22,10 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  * The form fields of a decision about a refund or a payment, as typed. The browser also sends the fields of the
  * resolutions that were not chosen, and those are ignored.
  *
- * @param version the {@link Standing#version} of the facts that the page showed
+ * @param version the {@link ReviewState#version} of the facts that the page showed
  * @param amount in major units
  * @param lost the amount that a dispute took, in major units; empty if the dispute was won
- * @param named the id of the outflow, case or dispute that was selected; its field has the resolution's name
+ * @param selectedId the id of the outflow, case or dispute that was selected; its field has the resolution's name
  */
 record DecisionForm(
         String resolution,
@@ -36,7 +36,7 @@ record DecisionForm(
         String lost,
         String currency,
         String providerRefundId,
-        String named) {
+        String selectedId) {
 
     static final DecisionForm EMPTY = of(Map.of());
     private static final String ID = "\\d{1,18}";
@@ -59,8 +59,8 @@ record DecisionForm(
      * The form as it is first shown, which is normally empty. At a provider without keys it is prefilled with the
      * amount sent and an id to book, because the provider shows no refund from which the operator could copy them.
      */
-    static DecisionForm first(RefundView view) {
-        Reads reads = view.reads();
+    static DecisionForm initial(RefundView view) {
+        TotalsAroundSend reads = view.totalsAroundSend();
         if (reads == null || reads.isUnsettled() || !view.isInReview()) {
             return EMPTY;
         }
@@ -78,13 +78,13 @@ record DecisionForm(
         Resolution chosen = Stream.of(Resolution.values())
                 .filter(known -> known.word().equals(resolution))
                 .findAny()
-                .orElseThrow(() -> DeskProblem.DESK_FORM.because("form.choose"));
+                .orElseThrow(() -> DeskProblem.DESK_FORM.exception("form.choose"));
         boolean books = chosen == Resolution.CONFIRM_SUCCEEDED;
         String otherCurrency = books && !currency.isEmpty() ? currency : null;
         Long minor = switch (chosen) {
             case CONFIRM_SUCCEEDED, RECORD_TRANSFER ->
-                TypedAmount.minor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
-            case CLOSE_DISPUTE -> lost.isEmpty() ? null : TypedAmount.minor(lost, paymentCurrency);
+                AmountField.parseMinor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
+            case CLOSE_DISPUTE -> lost.isEmpty() ? null : AmountField.parseMinor(lost, paymentCurrency);
             default -> null;
         };
         boolean namesOutflow = chosen == Resolution.ALREADY_PAID
@@ -98,35 +98,35 @@ record DecisionForm(
                 books ? providerRefundId : null,
                 minor,
                 otherCurrency,
-                namesOutflow ? Long.valueOf(named(ID)) : null,
-                chosen == Resolution.ACCEPT_DIFFERENCE ? Long.valueOf(named(ID)) : null,
-                chosen == Resolution.CLOSE_DISPUTE ? named(".+") : null);
+                namesOutflow ? Long.valueOf(selectedId(ID)) : null,
+                chosen == Resolution.ACCEPT_DIFFERENCE ? Long.valueOf(selectedId(ID)) : null,
+                chosen == Resolution.CLOSE_DISPUTE ? selectedId(".+") : null);
     }
 
     /**
      * The form to show after a refusal. It keeps the typed text, but clears the chosen resolution if the facts have
      * changed.
      */
-    DecisionForm again(Standing now) {
+    DecisionForm afterRefusal(ReviewState now) {
         return version.equals(now.version())
                 ? this
                 : new DecisionForm("", now.version(), evidence, reason, amount, lost, currency, providerRefundId, "");
     }
 
-    static void saved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
-        Notice.done(redirect, outcome.status().equals("applied") ? message("decide.applied") : message("decide.saved"));
+    static void flashSaved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
+        Notice.flashSuccess(redirect, outcome.status().equals("applied") ? message("decide.applied") : message("decide.saved"));
     }
 
-    static ModelAndView refused(ModelAndView page, ProblemException refused, CurrentUser user) {
+    static ModelAndView withRefusal(ModelAndView page, ProblemException refused, CurrentUser user) {
         page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
         return page.addObject(
-                Notice.ATTRIBUTE, Notice.refusal(Message.refusal(refused, user).after(message("decide.not_saved"))));
+                Notice.ATTRIBUTE, Notice.refusal(Message.refusal(refused, user).prefixedWith(message("decide.not_saved"))));
     }
 
-    private String named(String pattern) {
-        if (!named.matches(pattern)) {
-            throw DeskProblem.DESK_FORM.because("form.choose_which");
+    private String selectedId(String pattern) {
+        if (!selectedId.matches(pattern)) {
+            throw DeskProblem.DESK_FORM.exception("form.choose_which");
         }
-        return named;
+        return selectedId;
     }
 }

@@ -2,12 +2,12 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
-import dev.refundfence.app.operator.Login;
-import dev.refundfence.app.operator.Logins;
+import dev.refundfence.app.operator.AuthenticatedOperator;
+import dev.refundfence.app.operator.PasswordAuthenticator;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.operator.SingleSignOn.Grant;
-import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.app.reviews.RequestSecurityChecks;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Operator;
 import dev.refundfence.core.Sha256;
@@ -63,7 +63,7 @@ final class DeskLogins {
 
     private final OAuth2AuthorizedClientRepository clients = new HttpSessionOAuth2AuthorizedClientRepository();
     private final DeskSessions sessions;
-    private final Logins logins;
+    private final PasswordAuthenticator logins;
     private final SingleSignOn sso;
     private final Bulkhead bulkhead;
     private final OperatorActions audit;
@@ -81,7 +81,7 @@ final class DeskLogins {
 
     DeskLogins(
             DeskSessions sessions,
-            Logins logins,
+            PasswordAuthenticator logins,
             SingleSignOn sso,
             Bulkhead bulkhead,
             RequestPools pools,
@@ -99,7 +99,7 @@ final class DeskLogins {
                         context -> context.securityContextRepository(new RequestAttributeSecurityContextRepository()))
                 .formLogin(form -> form.loginPage(LOGIN_PAGE)
                         .usernameParameter("name")
-                        .authenticationDetailsSource(RequestRules::sender)
+                        .authenticationDetailsSource(RequestSecurityChecks::remoteIp)
                         .successHandler(this::passwordAccepted)
                         .failureHandler(DeskLogins::passwordRefused))
                 .logout(logout -> logout.logoutUrl("/desk/logout")
@@ -127,13 +127,13 @@ final class DeskLogins {
     private static void passwordRefused(
             HttpServletRequest request, HttpServletResponse response, AuthenticationException refusal)
             throws IOException {
-        String why = refusal instanceof Logins.TooManyException ? "too_many" : "wrong";
+        String why = refusal instanceof PasswordAuthenticator.TooManyLoginsException ? "too_many" : "wrong";
         response.sendRedirect(
                 request.getContextPath() + LOGIN_PAGE + "?why=" + why + "&next=" + CurrentUser.encode(next(request)));
     }
 
     private static String next(HttpServletRequest request) {
-        return LoginController.ownPage(String.valueOf(request.getParameter(NEXT)));
+        return LoginController.safeRedirectTarget(String.valueOf(request.getParameter(NEXT)));
     }
 
     // Limits how often one sender may begin a single sign-on. That needs no login, but each one stores a session and
@@ -143,8 +143,8 @@ final class DeskLogins {
         HttpServletRequest request = (HttpServletRequest) received;
         String path = request.getServletPath();
         if (path.equals(SingleSignOn.AUTHORIZATION + "/" + SingleSignOn.REGISTRATION)) {
-            if (!logins.beginSignOn(RequestRules.sender(request))) {
-                throw DeskProblem.DESK_TOO_MANY.because("login.too_many");
+            if (!logins.beginSignOn(RequestSecurityChecks.remoteIp(request))) {
+                throw DeskProblem.DESK_TOO_MANY.exception("login.too_many");
             }
             // Contacts the issuer now, so that its outage shows as our error page. Spring's filter would only answer
             // 500.
@@ -163,16 +163,16 @@ final class DeskLogins {
             throws IOException {
         OAuth2AuthorizedClient client = clients.loadAuthorizedClient(SingleSignOn.REGISTRATION, account, request);
         String next =
-                LoginController.ownPage(String.valueOf(request.getSession().getAttribute(NEXT)));
+                LoginController.safeRedirectTarget(String.valueOf(request.getSession().getAttribute(NEXT)));
         // The session holds the issuer's tokens. It ends before the checks below, so that a refused login stores none.
         request.getSession().invalidate();
         Grant grant =
                 sso.grant((OidcUser) Objects.requireNonNull(account.getPrincipal()), Objects.requireNonNull(client));
-        Login login = sso.login(grant.claims());
+        AuthenticatedOperator login = sso.login(grant.claims());
         if (login.roles().isEmpty()) {
-            throw DeskProblem.DESK_ROLE.because("login.sso_no_role");
+            throw DeskProblem.DESK_ROLE.exception("login.sso_no_role");
         }
-        logins.signOnSucceeded(RequestRules.sender(request));
+        logins.signOnSucceeded(RequestSecurityChecks.remoteIp(request));
         startSession(request, login.name(), login.name(), grant);
         response.sendRedirect(request.getContextPath() + next);
     }
@@ -180,7 +180,7 @@ final class DeskLogins {
     private static ProblemException signOnRefused(AuthenticationException failure) {
         return failure instanceof OAuth2AuthenticationException refusal
                         && refusal.getError().getErrorCode().equals("authorization_request_not_found")
-                ? DeskProblem.DESK_SIGN_ON.because("login.sso_refused")
+                ? DeskProblem.DESK_SIGN_ON.exception("login.sso_refused")
                 : SingleSignOn.failedLogin(failure);
     }
 
@@ -212,7 +212,7 @@ final class DeskLogins {
      * that operator's limit of concurrent requests.
      */
     @Nullable
-    Login operator(HttpServletRequest request) {
+    AuthenticatedOperator operator(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
         // The login and logout paths skip the check, because they must work while the single sign-on's issuer is down.
         if (session == null
@@ -222,10 +222,10 @@ final class DeskLogins {
             return null;
         }
         Instant end = Instant.ofEpochMilli(session.getCreationTime()).plus(MAX_SESSION_AGE);
-        Login login = null;
+        AuthenticatedOperator login = null;
         if (Instant.now().isBefore(end)) {
             login = stored.grant() == null
-                    ? Login.of(account(stored.name()).orElseThrow())
+                    ? AuthenticatedOperator.of(account(stored.name()).orElseThrow())
                     : singleSignOnLogin(stored, session, request);
         }
         if (login == null || login.roles().isEmpty()) {
@@ -242,12 +242,12 @@ final class DeskLogins {
                 .findAny();
     }
 
-    private @Nullable Login singleSignOnLogin(StoredLogin stored, HttpSession session, HttpServletRequest request) {
+    private @Nullable AuthenticatedOperator singleSignOnLogin(StoredLogin stored, HttpSession session, HttpServletRequest request) {
         // Counts the request before the roles are refreshed, because that refresh already uses a database connection.
         bulkhead.admit(Bulkhead.Principal.operator(stored.name()), request);
         try {
             StoredLogin fresh =
-                    sso.isOld(grant(stored)) ? sessions.renew(session.getId(), LOGIN, this::refreshed) : stored;
+                    sso.needsRefresh(grant(stored)) ? sessions.renew(session.getId(), LOGIN, this::refreshed) : stored;
             return fresh == null ? null : sso.login(grant(fresh).claims());
         } catch (ProblemException refused) {
             if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
@@ -262,7 +262,7 @@ final class DeskLogins {
 
     // Checks the age again, because another request may have refreshed the login while this one waited for the lock.
     private StoredLogin refreshed(StoredLogin locked) {
-        return sso.isOld(grant(locked))
+        return sso.needsRefresh(grant(locked))
                 ? new StoredLogin(locked.fingerprint(), locked.name(), sso.refresh(grant(locked)))
                 : locked;
     }

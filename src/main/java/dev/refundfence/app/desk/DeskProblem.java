@@ -22,11 +22,11 @@ enum DeskProblem implements ProblemCode {
         this.status = status;
     }
 
-    static boolean isOne(Problem problem) {
+    static boolean isDeskProblem(Problem problem) {
         return Stream.of(values()).anyMatch(own -> own.word().equals(problem.code()));
     }
 
-    ProblemException because(String key, Object... arguments) {
+    ProblemException exception(String key, Object... arguments) {
         return new ProblemException(this, message(key, arguments));
     }
 

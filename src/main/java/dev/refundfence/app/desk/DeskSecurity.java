@@ -2,9 +2,9 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.message;
 
-import dev.refundfence.app.operator.Login;
+import dev.refundfence.app.operator.AuthenticatedOperator;
 import dev.refundfence.app.operator.SingleSignOn;
-import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.app.reviews.RequestSecurityChecks;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
@@ -105,7 +105,7 @@ class DeskSecurity {
         paths.requestMatchers(
                         HttpMethod.POST, "/desk/providers/pause", "/desk/providers/gap/reject", "/desk/many/clear/*")
                 .hasAnyAuthority("reviewer", "approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/ask/**", "/desk/providers/gap/accept", "/desk/close/*")
+        paths.requestMatchers(HttpMethod.POST, "/desk/new-refund/**", "/desk/providers/gap/accept", "/desk/reconciliation/*")
                 .hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/approve").hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject", "/desk/reject")
@@ -188,7 +188,7 @@ class DeskSecurity {
                 throw e;
             }
             LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), e);
-            failure = ErrorPages.OUR_FAULT;
+            failure = ErrorPages.INTERNAL_ERROR;
         }
         if (failure != null && !response.isCommitted()) {
             errors.write(request, response, failure);
@@ -196,7 +196,7 @@ class DeskSecurity {
     }
 
     private ErrorPages.@Nullable Failure refusal(HttpServletRequest request) {
-        if (!allowPlainHttp && RequestRules.encrypted(request) != null) {
+        if (!allowPlainHttp && RequestSecurityChecks.checkTls(request) != null) {
             return ErrorPages.NOT_ENCRYPTED;
         }
         // Only ordinary pages may be opened from another site, such as by a link in a ticket. A form may not, because a
@@ -204,7 +204,7 @@ class DeskSecurity {
         // user's name.
         boolean isPage =
                 request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
-        if (!isPage && RequestRules.sameOrigin(request) != null) {
+        if (!isPage && RequestSecurityChecks.checkSameOrigin(request) != null) {
             return ErrorPages.OTHER_SITE;
         }
         boolean hasTwoSessions = DeskCookie.SESSION.all(request).size() > 1;
@@ -214,7 +214,7 @@ class DeskSecurity {
     private void authenticate(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
-        Login operator = logins.operator(request);
+        AuthenticatedOperator operator = logins.operator(request);
         if (operator != null) {
             request.setAttribute(
                     CurrentUser.ATTRIBUTE,
@@ -242,7 +242,7 @@ class DeskSecurity {
             askForLogin(request, response);
             return false;
         }
-        if (!Uploads.isUpload(request)) {
+        if (!UploadConfiguration.isUpload(request)) {
             return true;
         }
         boolean hasRole = privileges.isAllowed(
@@ -250,7 +250,7 @@ class DeskSecurity {
                 request.getServletPath(),
                 "POST",
                 SecurityContextHolder.getContext().getAuthentication());
-        ErrorPages.Failure refusal = hasRole ? Uploads.tooLarge(request) : ErrorPages.NO_ROLE;
+        ErrorPages.Failure refusal = hasRole ? UploadConfiguration.tooLarge(request) : ErrorPages.NO_ROLE;
         if (refusal != null) {
             errors.write(request, response, refusal);
         }
@@ -282,7 +282,7 @@ class DeskSecurity {
         response.setHeader(
                 HttpHeaders.LOCATION,
                 request.getContextPath() + "/desk/login?why=" + (isForm ? "unsaved" : why) + "&next="
-                        + CurrentUser.encode(LoginController.ownPage(
+                        + CurrentUser.encode(LoginController.safeRedirectTarget(
                                 next.replaceFirst("^" + Pattern.quote(request.getContextPath()), ""))));
     }
 

@@ -64,7 +64,7 @@ class ErrorPages {
     static final Failure NO_ROLE = new Failure(403, "no_role");
     private static final Failure DATABASE_REFUSED = new Failure(500, "database_refused");
     private static final Failure NO_DATABASE = new Failure(503, "no_database");
-    static final Failure OUR_FAULT = new Failure(500, "our_fault");
+    static final Failure INTERNAL_ERROR = new Failure(500, "internal_error");
 
     private final ViewResolver views;
 
@@ -106,7 +106,7 @@ class ErrorPages {
             throw failure;
         }
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
-        return page(OUR_FAULT);
+        return page(INTERNAL_ERROR);
     }
 
     /** Renders an error page for a servlet filter, which the exception handlers above do not cover. */

@@ -7,7 +7,7 @@ import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundFilter.Ids;
-import dev.refundfence.store.query.RefundQueries.Ordered;
+import dev.refundfence.store.query.RefundQueries.RefundWithExtras;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.RefundSearch.Sum;
 import jakarta.servlet.http.HttpServletResponse;
@@ -56,9 +56,9 @@ class FindController {
 
     private final RefundSearch search;
     private final Providers providers;
-    private final Downloads downloads;
+    private final CsvExports downloads;
 
-    FindController(RefundSearch search, Providers providers, Downloads downloads) {
+    FindController(RefundSearch search, Providers providers, CsvExports downloads) {
         this.search = search;
         this.providers = providers;
         this.downloads = downloads;
@@ -105,33 +105,33 @@ class FindController {
 
     @GetMapping(PATH)
     ModelAndView find(@RequestParam Map<String, String> parameters, CurrentUser user) {
-        Query given = Query.of(parameters, FILTERS);
+        ListFilters given = ListFilters.of(parameters, FILTERS);
         ModelMap model = new ModelMap();
-        Days days = Days.of(given, user.zone());
-        Query query = days.in(given).with("after", "").with("sums", "");
+        DayRange days = DayRange.of(given, user.zone());
+        ListFilters query = days.applyTo(given).with("after", "").with("sums", "");
         RefundFilter filter = filter(query, days);
         PageCursor after = given.after();
         RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
         PageCursor next = page.next();
         model.addAttribute("query", query)
                 .addAttribute("days", days)
-                .addAttribute("givenBack", filter.givenBack())
+                .addAttribute("givenBack", filter.paidOnly())
                 .addAttribute("shortcuts", shortcuts(user))
                 .addAttribute(
                         "isFiltered",
                         !query.with("q", "").with("zone", "").values().isEmpty()
-                                && !shortcuts(user).containsValue(query.at(PATH)))
+                                && !shortcuts(user).containsValue(query.toUrl(PATH)))
                 .addAttribute("providers", providers.names())
                 .addAttribute("scopes", search.scopes())
                 .addAttribute(
-                        "refunds", page.items().stream().map(Ordered::refund).toList())
+                        "refunds", page.items().stream().map(RefundWithExtras::refund).toList())
                 .addAttribute(
                         "reasons",
                         page.items().stream()
                                 .map(found -> found.extras().reason())
                                 .toList())
                 .addAttribute("isFirst", after == null)
-                .addAttribute("older", next == null ? null : query.after(next).at(PATH))
+                .addAttribute("older", next == null ? null : query.after(next).toUrl(PATH))
                 .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.since() : null);
         if (after == null) {
             model.addAttribute("payments", filter.text() == null ? List.of() : search.paymentsLike(filter.text()));
@@ -143,10 +143,10 @@ class FindController {
     @GetMapping(PATH + ".csv")
     void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
-        Query query = Query.of(parameters, FILTERS);
-        Days days = Days.of(query, user.zone());
+        ListFilters query = ListFilters.of(parameters, FILTERS);
+        DayRange days = DayRange.of(query, user.zone());
         RefundFilter filter = filter(query, days);
-        downloads.send(
+        downloads.export(
                 user,
                 "refunds",
                 query,
@@ -155,7 +155,7 @@ class FindController {
                 csv -> search.forEach(filter, found -> csv.row(cells(found, days.zone()))));
     }
 
-    private static @Nullable Object[] cells(Ordered found, ZoneId zone) {
+    private static @Nullable Object[] cells(RefundWithExtras found, ZoneId zone) {
         RefundDetails.Refund refund = found.refund();
         Money booked = refund.movedMinor() == null
                 ? null
@@ -165,12 +165,12 @@ class FindController {
             refund.operationKey(),
             refund.paymentId(),
             refund.state(),
-            Downloads.amount(new Money(refund.amountMinor(), refund.currency())),
+            CsvExports.amount(new Money(refund.amountMinor(), refund.currency())),
             refund.currency(),
-            Downloads.amount(booked),
+            CsvExports.amount(booked),
             booked == null ? null : booked.currency(),
-            Downloads.time(refund.createdAt(), zone),
-            Downloads.time(refund.closedAt(), zone),
+            CsvExports.time(refund.createdAt(), zone),
+            CsvExports.time(refund.closedAt(), zone),
             refund.provider(),
             refund.providerRefundId(),
             refund.bankReference(),
@@ -179,18 +179,18 @@ class FindController {
         };
     }
 
-    private static RefundFilter filter(Query query, Days days) {
-        Set<RefundState> states = query.read(
+    private static RefundFilter filter(ListFilters query, DayRange days) {
+        Set<RefundState> states = query.parse(
                 "state",
                 word -> word.equals("on_its_way")
                         ? Set.of(RefundState.READY, RefundState.RUNNING)
                         : Set.of(RefundState.of(word)),
                 "filter.offered");
-        String currency = query.read(
+        String currency = query.parse(
                 "currency",
                 code -> Money.isCurrency(code.toUpperCase(Locale.ROOT)) ? code.toUpperCase(Locale.ROOT) : null,
                 "filter.currency");
-        Boolean givenBack = query.read("when", Map.of("asked", false, "given_back", true)::get, "filter.when");
+        Boolean givenBack = query.parse("when", Map.of("asked", false, "given_back", true)::get, "filter.when");
         return new RefundFilter(
                 query.get("q"),
                 states == null ? Set.of() : states,
@@ -200,7 +200,7 @@ class FindController {
                 Boolean.TRUE.equals(givenBack),
                 days.start(),
                 days.end(),
-                new Ids(null, null, null, query.read("batch", Long::valueOf, "filter.batch")));
+                new Ids(null, null, null, query.parse("batch", Long::valueOf, "filter.batch")));
     }
 
     private static @Nullable List<Total> totals(@Nullable List<Sum> sums) {
@@ -226,8 +226,8 @@ class FindController {
     }
 
     private static String givenBack(LocalDate from, LocalDate to, CurrentUser user) {
-        return new Days(from, to, user.zone())
-                .in(new Query(Map.of("when", "given_back")))
-                .at(PATH);
+        return new DayRange(from, to, user.zone())
+                .applyTo(new ListFilters(Map.of("when", "given_back")))
+                .toUrl(PATH);
     }
 }

@@ -53,7 +53,7 @@ class InboxController {
     @GetMapping("/desk")
     String list(
             @RequestParam(defaultValue = "") String cause,
-            @RequestParam(defaultValue = "AGE") WorkList.Order order,
+            @RequestParam(defaultValue = "AGE") WorkList.SortOrder order,
             @RequestParam(defaultValue = "0") int from,
             CurrentUser user,
             Model model) {
@@ -87,13 +87,13 @@ class InboxController {
                 .addAttribute("lowBalances", lowBalances)
                 .addAttribute(
                         "batches",
-                        batches.open(MAX_BATCHES).stream()
+                        batches.listOpen(MAX_BATCHES).stream()
                                 .filter(InboxController::needsOperator)
                                 .toList())
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)
-                .addAttribute("most", WaitingRefunds.MOST)
+                .addAttribute("most", WaitingRefunds.MAX_PER_GROUP)
                 .addAttribute("sums", sums(chosen, user))
                 .addAttribute("from", first)
                 .addAttribute("size", PAGE_SIZE)
@@ -102,8 +102,8 @@ class InboxController {
     }
 
     @GetMapping("/desk/news")
-    ModelAndView news(@RequestParam int seen) {
-        return RefundPageController.news(work.totals().hashCode() != seen, message("inbox.changed"), "/desk");
+    ModelAndView answerPoll(@RequestParam int seen) {
+        return RefundPageController.answerPoll(work.totals().hashCode() != seen, message("inbox.changed"), "/desk");
     }
 
     private static List<Group> groups(List<Total> totals, CurrentUser user) {
@@ -115,7 +115,7 @@ class InboxController {
                         group.getKey(),
                         group.getValue().stream().mapToInt(Total::count).sum(),
                         sums(group.getValue(), user),
-                        form(group.getKey(), null, user)))
+                        decideTogetherUrl(group.getKey(), null, user)))
                 .sorted(Comparator.comparingInt(Group::count).reversed())
                 .toList();
     }
@@ -124,14 +124,14 @@ class InboxController {
      * The address of the page on which this user can decide a cause's entries together; null if there is none.
      * {@code batch} limits that page to one batch; null for all refunds.
      */
-    static @Nullable String form(String cause, @Nullable Long batch, CurrentUser user) {
+    static @Nullable String decideTogetherUrl(String cause, @Nullable Long batch, CurrentUser user) {
         if (cause.equals(Reviews.HELD_APPROVAL)) {
-            return user.has("approver") ? "/desk/approvals" : null;
+            return user.hasRole("approver") ? "/desk/approvals" : null;
         }
         if (cause.equals(WorkList.LOW_BALANCE)) {
-            return user.has("approver") ? "/desk/providers" : null;
+            return user.hasRole("approver") ? "/desk/providers" : null;
         }
-        return BulkForms.isOpenTo(cause, user)
+        return BulkForms.isAvailableTo(cause, user)
                 ? "/desk/many?cause=" + cause + (batch == null ? "" : "&batch=" + batch)
                 : null;
     }

@@ -3,8 +3,8 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.ShownRefund;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.LineResult;
@@ -44,7 +44,7 @@ final class Labels {
     }
 
     /** Why a refund has failed, as a clause. Most of the providers' own codes have no message, and get a general one. */
-    public static String failure(@Nullable String code) {
+    public static String failureReason(@Nullable String code) {
         return Messages.firstOf("failure." + code, "failure.other");
     }
 
@@ -53,7 +53,7 @@ final class Labels {
      * {@link RefundStatus}.
      */
     public static String badge(Refund refund) {
-        if (Cause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
+        if (TransitionCause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
             return "transferred";
         }
         if (refund.state().equals("ready") && refund.nextRunAt() == null) {
@@ -63,7 +63,7 @@ final class Labels {
     }
 
     /** Selects the message {@code step.*}, which says what an operator must do about an inbox entry of this cause. */
-    public static String step(String cause) {
+    public static String nextStep(String cause) {
         return switch (cause) {
             case "proposed", "held_approval" -> "approve";
             case "returned" -> "contact";
@@ -85,13 +85,13 @@ final class Labels {
     }
 
     /** An inbox entry's name: its refund's operation key, or else a text that names its payment. */
-    public static String name(OpenReview item) {
+    public static String itemName(OpenReview item) {
         return Objects.requireNonNullElse(item.operationKey(), message("common.about_payment", item.paymentId()));
     }
 
     /** Whether this is a placeholder that we made up, because the provider's id of the refund is unknown. */
-    public static boolean isLocal(@Nullable String providerRefundId) {
-        return providerRefundId != null && providerRefundId.startsWith(ShownRefund.LOCAL);
+    public static boolean isPlaceholderId(@Nullable String providerRefundId) {
+        return providerRefundId != null && providerRefundId.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
     }
 
     /** Describes money that has left a payment: {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
@@ -116,26 +116,26 @@ final class Labels {
 
     /**
      * What waits for a top-up, such as {@code 5 refunds wait for €225.00}. {@code isCapped} says that the counting
-     * stopped at {@link WaitingRefunds#MOST}.
+     * stopped at {@link WaitingRefunds#MAX_PER_GROUP}.
      */
-    public static String missing(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
+    public static String lowBalanceText(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
         int count = balances.stream().mapToInt(LowBalance::refunds).sum();
         return message(
-                isCapped && count >= WaitingRefunds.MOST ? "low_balance.missing_at_least" : "low_balance.missing",
+                isCapped && count >= WaitingRefunds.MAX_PER_GROUP ? "low_balance.missing_at_least" : "low_balance.missing",
                 count,
                 user.sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor())));
     }
 
     /** Why a paused batch is paused, as a title. */
-    public static String pause(Batch batch) {
-        Batch.Pause pause = Objects.requireNonNull(batch.pause());
-        return pause == Batch.Pause.LOW_BALANCE
+    public static String pauseTitle(Batch batch) {
+        Batch.PauseReason pause = Objects.requireNonNull(batch.pause());
+        return pause == Batch.PauseReason.LOW_BALANCE
                 ? message("low_balance.title", provider(String.valueOf(batch.note())))
                 : message("batch_pause." + pause.word(), batch.changedBy());
     }
 
     /** The line's first cell among these columns that is not empty, shortened for display; empty if there is none. */
-    public static String cell(Batch batch, LineResult line, String... columns) {
+    public static String firstCell(Batch batch, LineResult line, String... columns) {
         return Stream.of(columns)
                 .filter(batch.header()::contains)
                 .map(column -> line.cells().get(batch.header().indexOf(column)))
@@ -146,11 +146,11 @@ final class Labels {
     }
 
     /** Why a line of a batch is refused, and how to correct it. */
-    public static Message fix(LineResult line) {
+    public static Message refusalReason(LineResult line) {
         String code = String.valueOf(line.code());
         // The English detail is not capitalized, because it begins with the name of a CSV column.
         return Messages.exists("fix." + code) || Messages.exists("request." + code)
                 ? Message.of(Messages.firstOf("fix." + code, "request." + code))
-                : new Message(Message.gist(code), line.message() + ".");
+                : new Message(Message.translatedSummary(code), line.message() + ".");
     }
 }

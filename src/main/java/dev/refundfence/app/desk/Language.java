@@ -33,7 +33,7 @@ enum Language {
         if (request.getAttribute(ATTRIBUTE) instanceof Language known) {
             return known;
         }
-        Language language = tagged(DeskCookie.LANGUAGE.read(request))
+        Language language = ofTag(DeskCookie.LANGUAGE.read(request))
                 .or(() -> accepted(request))
                 .orElse(ENGLISH);
         request.setAttribute(ATTRIBUTE, language);
@@ -48,7 +48,7 @@ enum Language {
                 : ENGLISH;
     }
 
-    static Optional<Language> tagged(String tag) {
+    static Optional<Language> ofTag(String tag) {
         return Stream.of(values()).filter(language -> language.tag.equals(tag)).findAny();
     }
 
@@ -72,7 +72,7 @@ enum Language {
                 : wanted.getScript().equals("Hant");
         return wanted.getLanguage().equals("zh") && isTraditional
                 ? Optional.of(TRADITIONAL_CHINESE)
-                : tagged(wanted.getLanguage());
+                : ofTag(wanted.getLanguage());
     }
 
     /** The language tag for HTML's {@code lang} attribute and for the cookie. */

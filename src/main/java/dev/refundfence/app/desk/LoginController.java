@@ -29,7 +29,7 @@ class LoginController {
     }
 
     /** Returns the address if it is a page of the desk, and otherwise the Inbox's. This prevents an open redirect. */
-    static String ownPage(String address) {
+    static String safeRedirectTarget(String address) {
         return address.matches("/desk(/[a-z-]+){0,3}(\\?[\\w%&=.:@+*,/~-]{0,2000})?")
                         && !address.startsWith("/desk/log")
                 ? address
@@ -47,7 +47,7 @@ class LoginController {
     @GetMapping("/desk/login")
     String form(
             @RequestParam(defaultValue = "") String next, @RequestParam(defaultValue = "") String why, Model model) {
-        model.addAttribute("next", ownPage(next)).addAttribute(Notice.ATTRIBUTE, notice(why));
+        model.addAttribute("next", safeRedirectTarget(next)).addAttribute(Notice.ATTRIBUTE, notice(why));
         return "login";
     }
 
@@ -69,8 +69,8 @@ class LoginController {
             @RequestParam String back,
             HttpServletRequest request,
             HttpServletResponse response) {
-        Language.tagged(language).ifPresent(chosen -> DeskCookie.LANGUAGE.write(request, response, chosen.tag()));
-        return "redirect:" + ownPage(back);
+        Language.ofTag(language).ifPresent(chosen -> DeskCookie.LANGUAGE.write(request, response, chosen.tag()));
+        return "redirect:" + safeRedirectTarget(back);
     }
 
     @GetMapping("/desk/zone")
@@ -90,10 +90,10 @@ class LoginController {
             HttpServletResponse response,
             RedirectAttributes redirect) {
         if (!ZoneId.getAvailableZoneIds().contains(zone)) {
-            throw DeskProblem.DESK_ADDRESS.because("zone.unknown");
+            throw DeskProblem.DESK_ADDRESS.exception("zone.unknown");
         }
         DeskCookie.ZONE.write(request, response, zone);
-        Notice.done(redirect, message("zone.chosen", zone));
+        Notice.flashSuccess(redirect, message("zone.chosen", zone));
         return "redirect:/desk";
     }
 
@@ -106,6 +106,6 @@ class LoginController {
     // controllers before it looks for static files.
     @GetMapping("/desk/{first:(?!static$).+}/**")
     String unknown() {
-        throw DeskProblem.DESK_NOT_FOUND.because("failure_page.no_page");
+        throw DeskProblem.DESK_NOT_FOUND.exception("failure_page.no_page");
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.Messages.message;
 
-import dev.refundfence.app.operator.RefundRequestService.LineResult;
+import dev.refundfence.app.operator.RefundRequestService.RequestResult;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import java.io.Serializable;
@@ -23,22 +23,22 @@ record Message(String text, String english) implements Serializable {
     }
 
     static Message of(Problem problem) {
-        return DeskProblem.isOne(problem)
+        return DeskProblem.isDeskProblem(problem)
                 ? of(problem.detail())
-                : new Message(gist(problem.code()), sentence(problem.detail()));
+                : new Message(translatedSummary(problem.code()), toSentence(problem.detail()));
     }
 
     /** Why a request for a refund is refused, and what to do. */
-    static Message of(LineResult refused) {
+    static Message of(RequestResult refused) {
         String code = String.valueOf(refused.code());
         return Messages.exists("request." + code)
                 ? of(message("request." + code))
-                : new Message(gist(code), sentence(String.valueOf(refused.detail())));
+                : new Message(translatedSummary(code), toSentence(String.valueOf(refused.detail())));
     }
 
     /** Like {@link #of(Problem)}, but not capitalized, so that it can follow a colon. */
-    static Message clause(Problem problem) {
-        return DeskProblem.isOne(problem) ? of(problem) : new Message(gist(problem.code()), problem.detail() + ".");
+    static Message asClause(Problem problem) {
+        return DeskProblem.isDeskProblem(problem) ? of(problem) : new Message(translatedSummary(problem.code()), problem.detail() + ".");
     }
 
     /** Why a decision is refused. Common error codes have a translated message, and the others show their detail. */
@@ -46,21 +46,21 @@ record Message(String text, String english) implements Serializable {
         String code = refused.problem().code();
         Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);
         return Messages.exists("refusal." + code)
-                ? of(message("refusal." + code, user.age(wait.plusSeconds(1))))
+                ? of(message("refusal." + code, user.duration(wait.plusSeconds(1))))
                 : of(refused.problem());
     }
 
     /** A translated summary of an error code, to go before its English detail. It is empty for English readers. */
-    static String gist(String code) {
+    static String translatedSummary(String code) {
         return Messages.firstOf("problem." + code, "problem.other");
     }
 
     /** Capitalizes a problem's detail, and ends it with a full stop. */
-    static String sentence(String detail) {
+    static String toSentence(String detail) {
         return StringUtils.capitalize(detail) + (detail.endsWith(".") ? "" : ".");
     }
 
-    Message after(String sentence) {
+    Message prefixedWith(String sentence) {
         return new Message(Messages.sentences(sentence, text), english);
     }
 }

@@ -3,8 +3,8 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.RefundRequestService;
-import dev.refundfence.app.operator.RefundRequestService.Line;
-import dev.refundfence.app.operator.RefundRequestService.LineResult;
+import dev.refundfence.app.operator.RefundRequestService.OperatorRefund;
+import dev.refundfence.app.operator.RefundRequestService.RequestResult;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -12,7 +12,7 @@ import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundFilter.Ids;
 import dev.refundfence.store.query.RefundQueries;
-import dev.refundfence.store.query.RefundQueries.Ordered;
+import dev.refundfence.store.query.RefundQueries.RefundWithExtras;
 import dev.refundfence.store.query.RefundSearch;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class NewRefundController {
 
-    private static final String PATH = "/desk/ask";
+    private static final String PATH = "/desk/new-refund";
     private static final Pattern KEY = Pattern.compile("desk-[0-9a-f]{16}");
     private static final int EARLIER_REFUNDS = 10;
 
@@ -54,7 +54,7 @@ class NewRefundController {
         static Form of(Map<String, String> fields) {
             String key = fields.getOrDefault("key", "");
             if (!KEY.matcher(key).matches()) {
-                throw DeskProblem.DESK_ADDRESS.because("ask.damaged");
+                throw DeskProblem.DESK_ADDRESS.exception("new_refund.damaged");
             }
             return new Form(
                     key,
@@ -73,9 +73,9 @@ class NewRefundController {
     String form(@RequestParam Map<String, String> parameters, Model model) {
         if (!parameters.containsKey("key")) {
             return "redirect:"
-                    + Query.of(parameters, List.of("scope", "payment"))
+                    + ListFilters.of(parameters, List.of("scope", "payment"))
                             .with("key", newKey())
-                            .at(PATH);
+                            .toUrl(PATH);
         }
         return show(Form.of(parameters), null, model);
     }
@@ -89,7 +89,7 @@ class NewRefundController {
             return show(form, null, model);
         }
         StoredPayment stored;
-        Line line;
+        OperatorRefund line;
         try {
             stored = payment(form);
             line = line(form, stored.payment());
@@ -102,27 +102,27 @@ class NewRefundController {
         if (existingRefund != null && !(step.equals("send") && existingRefund.scope().equals(line.scope()))) {
             return show(form, null, model);
         }
-        LineResult result = service.request(line, !step.equals("send"), user.name());
+        RequestResult result = service.request(line, !step.equals("send"), user.name());
         if (result.status().equals("refused")) {
             String left = user.money(stored.refundableMinor(), line.currency());
             Message why = Message.of(result);
             return show(
                     form,
                     "exceeds_refundable".equals(result.code())
-                            ? Message.of(message("ask.left", left)).after(why.text())
+                            ? Message.of(message("new_refund.left", left)).prefixedWith(why.text())
                             : why,
                     model);
         }
         if (step.equals("send")) {
-            Notice.done(
+            Notice.flashSuccess(
                     redirect,
-                    result.status().equals("accepted") ? message("ask.recorded") : message("ask.recorded_before"));
-            return "redirect:" + user.link(line.scope(), line.operationKey());
+                    result.status().equals("accepted") ? message("new_refund.recorded") : message("new_refund.recorded_before"));
+            return "redirect:" + user.refundLink(line.scope(), line.operationKey());
         }
         return preview(form, line, stored, model);
     }
 
-    private String preview(Form form, Line line, StoredPayment stored, Model model) {
+    private String preview(Form form, OperatorRefund line, StoredPayment stored, Model model) {
         model.addAttribute("form", form)
                 .addAttribute("line", line)
                 .addAttribute("stored", stored)
@@ -154,7 +154,7 @@ class NewRefundController {
                         EARLIER_REFUNDS)
                 .items()
                 .stream()
-                .map(Ordered::refund)
+                .map(RefundWithExtras::refund)
                 // The search ignores case, but a key in another case is another refund.
                 .filter(refund -> refund.operationKey().equals(form.key()))
                 .findAny()
@@ -177,18 +177,18 @@ class NewRefundController {
     private StoredPayment payment(Form form) {
         List<StoredPayment> matches = candidates(form);
         if (matches.size() != 1) {
-            throw DeskProblem.DESK_FORM.because(matches.isEmpty() ? "ask.no_payment" : "ask.several_payments");
+            throw DeskProblem.DESK_FORM.exception(matches.isEmpty() ? "new_refund.no_payment" : "new_refund.several_payments");
         }
         return matches.getFirst();
     }
 
-    private static Line line(Form form, Payment payment) {
+    private static OperatorRefund line(Form form, Payment payment) {
         String currency = payment.captured().currency();
-        long minor = TypedAmount.minor(form.amount(), currency);
+        long minor = AmountField.parseMinor(form.amount(), currency);
         if (form.reason().isEmpty()) {
-            throw DeskProblem.DESK_FORM.because("ask.no_reason");
+            throw DeskProblem.DESK_FORM.exception("new_refund.no_reason");
         }
-        return new Line(payment.scope().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
+        return new OperatorRefund(payment.scope().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
     // 60 random bits, short enough to read out. A collision would pay nothing: the form would say "already sent".

@@ -8,9 +8,9 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 /**
  * The result of a form, shown at the top of the next page, and only once.
  *
- * @param good false for a refusal
+ * @param success false for a refusal
  */
-record Notice(boolean good, List<Message> parts) implements Serializable {
+record Notice(boolean success, List<Message> parts) implements Serializable {
 
     /** The name of the model attribute that the layout shows. */
     static final String ATTRIBUTE = "notice";
@@ -19,23 +19,23 @@ record Notice(boolean good, List<Message> parts) implements Serializable {
         this(good, List.of(Message.of(text)));
     }
 
-    static void done(RedirectAttributes redirect, String text) {
+    static void flashSuccess(RedirectAttributes redirect, String text) {
         redirect.addFlashAttribute(ATTRIBUTE, new Notice(true, text));
     }
 
-    static void refused(RedirectAttributes redirect, String text) {
+    static void flashRefusal(RedirectAttributes redirect, String text) {
         redirect.addFlashAttribute(ATTRIBUTE, refusal(text));
     }
 
     /** Runs the command, and shows {@code done}, or else {@code notDone} with the reason. Returns whether it was carried out. */
-    static boolean of(Runnable command, String done, String notDone, CurrentUser user, RedirectAttributes redirect) {
+    static boolean runAndReport(Runnable command, String done, String notDone, CurrentUser user, RedirectAttributes redirect) {
         try {
             command.run();
-            done(redirect, done);
+            flashSuccess(redirect, done);
             return true;
         } catch (ProblemException refused) {
             redirect.addFlashAttribute(
-                    ATTRIBUTE, refusal(Message.refusal(refused, user).after(notDone)));
+                    ATTRIBUTE, refusal(Message.refusal(refused, user).prefixedWith(notDone)));
             return false;
         }
     }

@@ -5,7 +5,7 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -14,8 +14,8 @@ import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Standing;
-import dev.refundfence.store.review.Standing.StoredCase;
+import dev.refundfence.store.review.ReviewState;
+import dev.refundfence.store.review.ReviewState.StoredCase;
 import dev.refundfence.store.review.Subject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,7 +71,7 @@ class PaymentController {
             CurrentUser user) {
         return page(
                 subject(scope, id),
-                Query.of(Map.of("after", after), List.of("after")).after(),
+                ListFilters.of(Map.of("after", after), List.of("after")).after(),
                 DecisionForm.EMPTY,
                 user);
     }
@@ -89,10 +89,10 @@ class PaymentController {
         try {
             ReviewService.Outcome outcome = service.resolve(payment, form.body(currency), user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), scope, id, outcome.status());
-            DecisionForm.saved(redirect, outcome);
+            DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(scope, id));
         } catch (ProblemException refused) {
-            return DecisionForm.refused(page(payment, null, form, user), refused, user);
+            return DecisionForm.withRefusal(page(payment, null, form, user), refused, user);
         }
     }
 
@@ -100,21 +100,21 @@ class PaymentController {
             Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, CurrentUser user) {
         // Read before the details. If the payment changes in between, the form carries the older version and is
         // refused, so nobody decides on facts that the page did not show.
-        Standing standing = resolutions.standing(payment);
+        ReviewState standing = resolutions.reviewState(payment);
         if (standing == null) {
             throw notFound();
         }
         PaymentQueries.Details details = details(payment);
         RefundSearch.Page ours =
                 refunds.page(RefundFilter.ofPayment(payment.scope(), payment.paymentId()), after, PAGE_SIZE);
-        Query query = new Query(Map.of("scope", payment.scope().value())).with("id", payment.paymentId());
+        ListFilters query = new ListFilters(Map.of("scope", payment.scope().value())).with("id", payment.paymentId());
         List<StoredCase> cases = standing.cases().stream()
                 .sorted(Comparator.comparing(StoredCase::accepted))
                 .limit(PAGE_SIZE)
                 .toList();
-        Proposed proposed = details.resolutions().stream()
+        ProposalView proposed = details.resolutions().stream()
                 .filter(proposal -> proposal.status().equals(Resolutions.WAITING))
-                .map(proposal -> Proposed.of(proposal, standing))
+                .map(proposal -> ProposalView.of(proposal, standing))
                 .findAny()
                 .orElse(null);
         return new ModelAndView("payment")
@@ -123,7 +123,7 @@ class PaymentController {
                 .addObject("parts", parts(details.stored(), standing))
                 .addObject(
                         "canLookUp",
-                        registrations.canLookUp(details.stored().payment().at().provider()))
+                        registrations.canLookUp(details.stored().payment().providerRef().provider()))
                 .addObject(
                         "disputedMinor",
                         disputedMinor(standing, details.stored().payment().captured()))
@@ -132,29 +132,29 @@ class PaymentController {
                 .addObject("cases", cases)
                 .addObject("decisions", Timeline.decisions(details.resolutions()))
                 .addObject("proposed", proposed)
-                .addObject("form", form.again(standing))
+                .addObject("form", form.afterRefusal(standing))
                 .addObject(
                         "refunds",
-                        ours.items().stream().map(RefundQueries.Ordered::refund).toList())
-                .addObject("first", query.at("/desk/payment"))
+                        ours.items().stream().map(RefundQueries.RefundWithExtras::refund).toList())
+                .addObject("first", query.toUrl("/desk/payment"))
                 .addObject("isFirst", after == null)
                 .addObject(
                         "older",
-                        ours.next() == null ? null : query.after(ours.next()).at("/desk/payment"));
+                        ours.next() == null ? null : query.after(ours.next()).toUrl("/desk/payment"));
     }
 
     /**
      * The money that has left the payment, in the page's order: outflows with an open case first, then those that
      * belong to none of our refunds, and within each group the newest first.
      */
-    private static List<Entry> outflows(Standing standing) {
-        Predicate<Entry> hasCase = outflow -> standing.cases().stream()
+    private static List<OutflowEntry> outflows(ReviewState standing) {
+        Predicate<OutflowEntry> hasCase = outflow -> standing.cases().stream()
                 .filter(stored -> !stored.accepted())
                 .anyMatch(stored -> Objects.equals(stored.outflow(), outflow.id())
                         || (stored.operationKey() != null
                                 && stored.operationKey().equals(outflow.operationKey())));
         return standing.outflows().reversed().stream()
-                .sorted(Comparator.comparing((Entry outflow) -> !hasCase.test(outflow))
+                .sorted(Comparator.comparing((OutflowEntry outflow) -> !hasCase.test(outflow))
                         .thenComparing(outflow -> outflow.operationKey() != null))
                 .limit(PAGE_SIZE)
                 .toList();
@@ -176,22 +176,22 @@ class PaymentController {
     }
 
     private static ProblemException notFound() {
-        return DeskProblem.DESK_NOT_FOUND.because("payment.not_found");
+        return DeskProblem.DESK_NOT_FOUND.exception("payment.not_found");
     }
 
-    private List<BarPart> parts(StoredPayment stored, Standing standing) {
+    private List<BarPart> parts(StoredPayment stored, ReviewState standing) {
         Map<String, Long> outside =
                 balances
                         .outsideMoney(stored.payment().scope(), stored.payment().paymentId(), Integer.MAX_VALUE)
                         .stream()
                         .filter(entry -> entry.outflow().counts())
                         .collect(Collectors.toMap(
-                                entry -> entry.outflow().kind().word(), Entry::countedMinor, Long::sum));
+                                entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
         // An earlier refund that was declared with a key counts in refundedMinor like ours. Another system made it, so
         // the bar moves it to "by others".
         long declared = standing.outflows().stream()
                 .filter(entry -> entry.operationKey() != null)
-                .map(Entry::outflow)
+                .map(OutflowEntry::outflow)
                 .filter(outflow -> outflow.isHistory() && outflow.counts())
                 .mapToLong(outflow -> Objects.requireNonNull(outflow.amount()).minor())
                 .sum();
@@ -219,7 +219,7 @@ class PaymentController {
     }
 
     /** The disputed amount. A dispute of an unknown amount or in another currency counts as the whole payment. */
-    private static long disputedMinor(Standing standing, Money captured) {
+    private static long disputedMinor(ReviewState standing, Money captured) {
         long named = standing.openDisputes().stream()
                 .mapToLong(open ->
                         open.amount() != null && open.amount().currency().equals(captured.currency())

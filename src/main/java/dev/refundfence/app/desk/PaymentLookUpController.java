@@ -27,7 +27,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class PaymentLookUpController {
 
-    private static final String PATH = "/desk/ask/provider";
+    private static final String PATH = "/desk/new-refund/provider";
 
     private final Registrations registrations;
     private final Providers providers;
@@ -78,9 +78,9 @@ class PaymentLookUpController {
         return switch (answer) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
                 redirectToPayment(stored.payment(), "look_up.registered", user, redirect);
-            case RegisterAnswer.Same(StoredPayment stored) -> redirectToPayment(stored.payment(), "look_up.known", user, redirect);
+            case RegisterAnswer.AlreadyRegistered(StoredPayment stored) -> redirectToPayment(stored.payment(), "look_up.known", user, redirect);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
-                refuse(form, new Message(advice(code), Message.sentence(message)), model);
+                refuse(form, new Message(advice(code), Message.toSentence(message)), model);
         };
     }
 
@@ -90,8 +90,8 @@ class PaymentLookUpController {
 
     private static String redirectToPayment(Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
         String scope = payment.scope().value();
-        Notice.done(
-                redirect, message(message, scope, Labels.provider(payment.at().provider())));
+        Notice.flashSuccess(
+                redirect, message(message, scope, Labels.provider(payment.providerRef().provider())));
         return "redirect:" + user.paymentLink(scope, payment.paymentId());
     }
 
@@ -109,7 +109,7 @@ class PaymentLookUpController {
                 .addAttribute(
                         "scopes",
                         properties.clients().keySet().stream()
-                                .filter(VisibleCallers::include)
+                                .filter(VisibleCallers::isVisible)
                                 .sorted()
                                 .toList());
         return "payment-look-up";

@@ -13,7 +13,7 @@ import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
-import dev.refundfence.store.operations.BacklogCounts.Calls;
+import dev.refundfence.store.operations.BacklogCounts.HourlyCalls;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.query.PaymentQueries;
@@ -74,7 +74,7 @@ class ProvidersPageController {
      * @param limit the rate limit in requests a second; null if the provider is not configured on this instance
      * @param calls the counts of the last sixty minutes
      * @param onTheirWay the number of open refunds that need no operator
-     * @param oldest how long ago the first of those was accepted
+     * @param oldestAge how long ago the first of those was accepted
      * @param lowBalances what waits for a top-up, by currency
      * @param silentDisputes the payments whose dispute has long been open without a report
      * @param refundedOutside a payment that somebody else has refunded, although the setting {@code only-refunder} says
@@ -83,18 +83,18 @@ class ProvidersPageController {
     record Card(
             ProviderControl control,
             @Nullable Double limit,
-            Calls calls,
+            HourlyCalls calls,
             long onTheirWay,
-            Duration oldest,
+            Duration oldestAge,
             long inReview,
             List<LowBalance> lowBalances,
-            List<PaymentQueries.Noted> silentDisputes,
-            PaymentQueries.@Nullable Noted refundedOutside) {}
+            List<PaymentQueries.FlaggedPayment> silentDisputes,
+            PaymentQueries.@Nullable FlaggedPayment refundedOutside) {}
 
     @GetMapping("/desk/providers")
     String show(Model model) {
         Backlog now = backlog.read();
-        List<Calls> calls = backlog.callsByHour();
+        List<HourlyCalls> calls = backlog.callsByHour();
         List<LowBalance> missing = balances.list();
         Set<String> names = new TreeSet<>(providers.names());
         names.addAll(now.alerts().paused().keySet());
@@ -106,46 +106,46 @@ class ProvidersPageController {
                 calls.stream()
                         .filter(hour -> hour.sent() > 0)
                         .collect(Collectors.groupingBy(
-                                Calls::provider, Collectors.collectingAndThen(Collectors.toList(), Plot::new))));
+                                HourlyCalls::provider, Collectors.collectingAndThen(Collectors.toList(), SendsChart::new))));
         model.addAttribute("sample", BacklogCounts.SAMPLED_CALLS);
         model.addAttribute("silentDays", SILENT_DISPUTE_AGE.toDays());
-        model.addAttribute("most", BacklogCounts.MOST_JOBS);
+        model.addAttribute("most", BacklogCounts.MAX_COUNTED_JOBS);
         model.addAttribute("question", service.restoreQuestion());
         model.addAttribute("gaps", gaps.open());
         return "providers";
     }
 
-    private Card card(String name, Backlog now, List<Calls> calls, List<LowBalance> missing) {
-        ProviderControl control = controls.of(name);
+    private Card card(String name, Backlog now, List<HourlyCalls> calls, List<LowBalance> missing) {
+        ProviderControl control = controls.get(name);
         ProviderGateway gateway = providers.find(name);
-        Map<Boolean, List<Backlog.Jobs>> byReview = now.jobs().stream()
+        Map<Boolean, List<Backlog.JobCount>> byReview = now.jobs().stream()
                 .filter(jobs -> jobs.provider().equals(name))
                 .collect(Collectors.groupingBy(jobs -> jobs.state() == RefundState.MANUAL_REVIEW));
-        List<Backlog.Jobs> open = byReview.getOrDefault(false, List.of());
+        List<Backlog.JobCount> open = byReview.getOrDefault(false, List.of());
         return new Card(
                 control,
                 providers.callsPerSecond(control),
                 calls.stream()
                         .filter(hour -> hour.provider().equals(name) && hour.hoursAgo() == 0)
                         .findFirst()
-                        .orElse(new Calls(name, 0, 0, 0, 0, 0, 0, 0)),
-                open.stream().mapToLong(Backlog.Jobs::count).sum(),
+                        .orElse(new HourlyCalls(name, 0, 0, 0, 0, 0, 0, 0)),
+                open.stream().mapToLong(Backlog.JobCount::count).sum(),
                 Duration.ofSeconds(now.oldest().getOrDefault(name, 0L)),
                 byReview.getOrDefault(true, List.of()).stream()
-                        .mapToLong(Backlog.Jobs::count)
+                        .mapToLong(Backlog.JobCount::count)
                         .sum(),
                 missing.stream().filter(low -> low.provider().equals(name)).toList(),
                 payments.silentDisputes(name, SILENT_DISPUTE_AGE),
                 gateway == null
                         ? null
-                        : payments.againstOnlyRefunder(
+                        : payments.onlyRefunderViolation(
                                 name, gateway.account(), gateway.contract().account()));
     }
 
     @PostMapping("/desk/providers/pause")
     String pause(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return change(
+        return runAndRedirect(
                 message("providers.now_paused", Labels.provider(provider)),
                 () -> service.pause(provider, reason, user.name()),
                 user,
@@ -160,7 +160,7 @@ class ProvidersPageController {
             @RequestParam Instant seen,
             CurrentUser user,
             RedirectAttributes redirect) {
-        return change(
+        return runAndRedirect(
                 message("providers.now_resumed", Labels.provider(provider)),
                 () -> service.resume(provider, seen, reason, user.name()),
                 user,
@@ -171,7 +171,7 @@ class ProvidersPageController {
     @PostMapping("/desk/providers/not-restored")
     String confirmNotRestored(
             @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return change(
+        return runAndRedirect(
                 message("restore.answered"),
                 () -> service.confirmNotRestored(since, reason, user.name()),
                 user,
@@ -181,7 +181,7 @@ class ProvidersPageController {
     @PostMapping("/desk/providers/topped-up")
     String reportTopUp(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return change(
+        return runAndRedirect(
                 message("low_balance.sending", Labels.provider(provider)),
                 () -> service.reportTopUp(provider, reason, user.name()),
                 user,
@@ -198,28 +198,28 @@ class ProvidersPageController {
             CurrentUser user,
             RedirectAttributes redirect) {
         Runnable propose = () -> {
-            var grounds = new Proposal.Grounds(
-                    ResolutionBody.text("evidence", evidence), ResolutionBody.text("reason", reason));
+            var grounds = new Proposal.Justification(
+                    ResolutionBody.requireText("evidence", evidence), ResolutionBody.requireText("reason", reason));
             ReviewService.outcome(gaps.propose(provider, version, grounds, user.name()));
         };
-        return change(message("gap.now_proposed"), propose, user, redirect);
+        return runAndRedirect(message("gap.now_proposed"), propose, user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/approve")
     String approveGap(@RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
-        return change(
+        return runAndRedirect(
                 message("gap.now_accepted"), () -> reviews.approve(id, effect, user.name()), user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/reject")
     String rejectGap(@RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return change(
+        return runAndRedirect(
                 message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }
 
     /** Runs the command, and returns to the Providers page with the message {@code done} or with the refusal. */
-    static String change(String done, Runnable command, CurrentUser user, RedirectAttributes redirect) {
-        Notice.of(command, done, message("providers.not_changed"), user, redirect);
+    static String runAndRedirect(String done, Runnable command, CurrentUser user, RedirectAttributes redirect) {
+        Notice.runAndReport(command, done, message("providers.not_changed"), user, redirect);
         return "redirect:/desk/providers";
     }
 }

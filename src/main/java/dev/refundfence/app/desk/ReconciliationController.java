@@ -6,7 +6,7 @@ import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.settlement.StatementText;
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.settlement.SettlementFile;
 import dev.refundfence.store.settlement.Statement;
@@ -41,9 +41,9 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 class ReconciliationController {
 
-    static final String UPLOAD = "/desk/close/file";
+    static final String UPLOAD = "/desk/reconciliation/file";
 
-    private static final String STATEMENT = "/desk/close/statement";
+    private static final String STATEMENT = "/desk/reconciliation/statement";
     private static final int ROWS_OF_EACH_KIND = 15;
     private static final int ROWS_OF_ONE_KIND = 100;
 
@@ -67,8 +67,8 @@ class ReconciliationController {
             @Nullable Integer skip) {
 
         View {
-            since = since == null || since.isEmpty() ? null : Bounded.code(since);
-            kind = kind == null || kind.isEmpty() ? null : Bounded.code(kind);
+            since = since == null || since.isEmpty() ? null : Truncate.code(since);
+            kind = kind == null || kind.isEmpty() ? null : Truncate.code(kind);
         }
 
         String link() {
@@ -81,7 +81,7 @@ class ReconciliationController {
     record Section(
             Count count, List<Difference> rows, @Nullable String more) {}
 
-    @GetMapping("/desk/close")
+    @GetMapping("/desk/reconciliation")
     String files(CurrentUser user, Model model) {
         model.addAttribute("yesterday", FindController.shortcuts(user).get("yesterday"));
         model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newest());
@@ -97,12 +97,12 @@ class ReconciliationController {
             CurrentUser user,
             Model model)
             throws IOException, ServletException {
-        Part part = Uploads.file(request);
+        Part part = UploadConfiguration.file(request);
         String name = part == null ? "" : Objects.requireNonNullElse(part.getSubmittedFileName(), "");
         try (InputStream bytes = part == null ? InputStream.nullInputStream() : part.getInputStream()) {
             return "redirect:" + STATEMENT + "?id="
                     + settlements
-                            .bring(provider, bytes, new Settlements.Label(name, force, refunds), user.name())
+                            .bring(provider, bytes, new Settlements.UploadOptions(name, force, refunds), user.name())
                             .id();
         } catch (ProblemException refused) {
             List<String> lines = refused.problem()
@@ -112,12 +112,12 @@ class ReconciliationController {
                     .filter(line -> !line.isEmpty())
                     .toList();
             Message why = new Message(
-                    Message.gist(refused.problem().code()),
-                    Message.sentence(lines.getFirst().replaceFirst(":$", "")));
+                    Message.translatedSummary(refused.problem().code()),
+                    Message.toSentence(lines.getFirst().replaceFirst(":$", "")));
             model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why))
                     .addAttribute(
-                            "faults",
-                            lines.stream().skip(1).map(Message::sentence).toList())
+                            "validationErrors",
+                            lines.stream().skip(1).map(Message::toSentence).toList())
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
                     .addAttribute("doubtful", refused.problem().code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
@@ -149,7 +149,7 @@ class ReconciliationController {
                 .body(StatementText.of(settlements.statement(view.id(), view.since())));
     }
 
-    @PostMapping("/desk/close/explain")
+    @PostMapping("/desk/reconciliation/explain")
     ModelAndView explain(
             View view,
             @RequestParam String reason,
@@ -177,9 +177,9 @@ class ReconciliationController {
             }
         }
         if (changed == 0) {
-            Notice.done(redirect, message("statement.explained", ticked.length));
+            Notice.flashSuccess(redirect, message("statement.explained", ticked.length));
         } else {
-            Notice.refused(redirect, message("statement.changed", changed, ticked.length));
+            Notice.flashRefusal(redirect, message("statement.changed", changed, ticked.length));
         }
         return new ModelAndView("redirect:" + view.link());
     }

@@ -4,7 +4,7 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.store.query.RefundDetails.Resolved;
+import dev.refundfence.store.query.RefundDetails.ResolutionRow;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
 import java.util.List;
@@ -44,31 +44,31 @@ class RefundPageController {
         RefundView view = views.read(scope, key, user);
         model.addAttribute("view", view)
                 .addAttribute("summary", RefundSummary.of(view, user))
-                .addAttribute("changes", seen == null ? List.of() : view.after(seen))
+                .addAttribute("changes", seen == null ? List.of() : view.eventsAfter(seen))
                 .addAttribute("dashboard", views.dashboard(view))
                 // A refund that was never claimed may have no workflow yet.
                 .addAttribute("workflow", view.refund().attempt() > 0 ? workflow(RefundViews.key(scope, key)) : null)
-                .addAttribute("poll", poll(view));
-        Resolved proposal = view.proposal();
+                .addAttribute("poll", pollUrl(view));
+        ResolutionRow proposal = view.proposal();
         if (proposal != null) {
-            model.addAttribute("proposed", Proposed.of(proposal, view.standing()));
+            model.addAttribute("proposed", ProposalView.of(proposal, view.standing()));
         }
         return "refund";
     }
 
-    static String poll(RefundView view) {
-        return "/desk/refund/news" + view.query() + "&seen=" + view.seen();
+    static String pollUrl(RefundView view) {
+        return "/desk/refund/news" + view.queryString() + "&seen=" + view.newestEventAt();
     }
 
     @GetMapping("/desk/refund/news")
-    ModelAndView news(
+    ModelAndView answerPoll(
             @RequestParam String scope, @RequestParam String key, @RequestParam Instant seen, CurrentUser user) {
-        boolean changed = !views.read(scope, key, user).after(seen).isEmpty();
-        return news(changed, message("refund.changed"), user.link(scope, key) + "&seen=" + seen);
+        boolean changed = !views.read(scope, key, user).eventsAfter(seen).isEmpty();
+        return answerPoll(changed, message("refund.changed"), user.refundLink(scope, key) + "&seen=" + seen);
     }
 
     /** Answers a page's polling: 204 if nothing has changed, else a notice with the status that stops the polling. */
-    static ModelAndView news(boolean changed, String text, String link) {
+    static ModelAndView answerPoll(boolean changed, String text, String link) {
         return new ModelAndView(
                 "parts :: news",
                 Map.of("text", text, "link", link),
@@ -81,6 +81,6 @@ class RefundPageController {
         return ui.isEmpty()
                 ? null
                 : ui + "/namespaces/" + CurrentUser.encode(namespace) + "/workflows/"
-                        + CurrentUser.encode(WorkflowIds.of(key));
+                        + CurrentUser.encode(WorkflowIds.forRefund(key));
     }
 }

@@ -4,8 +4,8 @@ import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Cause;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.batch.Batch;
 
@@ -89,16 +89,16 @@ enum RefundStatus implements Worded {
     }
 
     private static RefundStatus ofEnded(RefundView view, RefundStatus recorded) {
-        if (Cause.PAID_ANOTHER_WAY.word().equals(view.refund().failureCode())) {
-            return ofPaid(view, view.passed(Cause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
+        if (TransitionCause.PAID_ANOTHER_WAY.word().equals(view.refund().failureCode())) {
+            return ofPaid(view, view.hadTransition(TransitionCause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
         }
         if (view.isPaidByProvider()) {
             return REPORTED_PAID;
         }
-        if (view.hasOwn(Outflow.Kind.REFUND)) {
+        if (view.hasOutflow(Outflow.Kind.REFUND)) {
             return IN_REVIEW_UNKNOWN;
         }
-        if (view.hasOwn(Outflow.Kind.TRANSFER)) {
+        if (view.hasOutflow(Outflow.Kind.TRANSFER)) {
             return TRANSFER_UNCONFIRMED;
         }
         return recorded == CANCELLED ? CANCELLED : unlessPaidOtherwise(view, recorded);
@@ -108,7 +108,7 @@ enum RefundStatus implements Worded {
         if (view.isPaidByProvider()) {
             return REPORTED_PAID;
         }
-        if (view.hasOwn(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
+        if (view.hasOutflow(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
         // For lack of funds the provider has refused the refund for now, or has queued it. Either way it is unpaid.
@@ -133,7 +133,7 @@ enum RefundStatus implements Worded {
     private static RefundStatus ofUnsent(RefundView view) {
         String hold = view.details().hold();
         if (hold != null) {
-            return switch (Worded.parse(Hold.class, hold)) {
+            return switch (Worded.parse(HoldReason.class, hold)) {
                 case APPROVAL -> AWAITING_APPROVAL;
                 case DISPUTED -> DISPUTED;
                 case TURN -> AWAITING_OTHER_REFUND;
@@ -163,6 +163,6 @@ enum RefundStatus implements Worded {
         if (view.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == Outflow.Kind.DISPUTE)) {
             return CHARGED_BACK;
         }
-        return view.doubt() == null ? unpaid : MAYBE_PAID_OTHERWISE;
+        return view.paidOtherwiseWarning() == null ? unpaid : MAYBE_PAID_OTHERWISE;
     }
 }

@@ -28,7 +28,7 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                 user.money(amount.minor(), amount.currency()),
                 user.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
                         .replace(' ', '\u00a0'),
-                Labels.failure(refund.failureCode()));
+                Labels.failureReason(refund.failureCode()));
         String cause = view.cause();
         // The general advice for a returned refund is to pay it again. That is wrong if other money has reached the
         // customer, so the status decides the next step there.
@@ -48,7 +48,7 @@ record RefundSummary(RefundStatus status, String where, String when, String next
             case SCHEDULED ->
                 messageIfInFuture(
                         "summary.send_expected",
-                        view.place() == null ? due : view.place().expectedSendAt(),
+                        view.queuePlace() == null ? due : view.queuePlace().expectedSendAt(),
                         user);
             case DELAYED -> messageIfInFuture("summary.next_try", due, user);
             case PENDING, OUTCOME_UNKNOWN -> messageIfInFuture("summary.next_check", due, user);
@@ -61,7 +61,7 @@ record RefundSummary(RefundStatus status, String where, String when, String next
             // made.
             case REFUNDED_EARLIER ->
                 view.standing().outflows().stream()
-                        .flatMap(own -> Stream.ofNullable(own.outflow().madeBy()))
+                        .flatMap(own -> Stream.ofNullable(own.outflow().createdNoLaterThan()))
                         .findFirst()
                         .map(made -> message("summary.declared_on", user.day(made)))
                         .orElse("");

@@ -8,22 +8,22 @@ import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
-import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.query.AuditLog;
-import dev.refundfence.store.query.QueuePlaces.Place;
+import dev.refundfence.store.query.QueuePositions.QueuePosition;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
-import dev.refundfence.store.query.RefundDetails.Resolved;
+import dev.refundfence.store.query.RefundDetails.ResolutionRow;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Reviews.OpenReview;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -36,24 +36,24 @@ import org.jspecify.annotations.Nullable;
  * The view model of one refund: the facts that its pages show. Templates call the public methods.
  *
  * @param standing the facts on which a decision is based, with their version
- * @param work the refund's entry in the inbox; null if it waits for no operator
+ * @param inboxItem the refund's entry in the inbox; null if it waits for no operator
  * @param isPaused whether sends to its provider are paused
  * @param batchState null unless the refund belongs to a batch
- * @param place its place in the queue; null unless it is queued for its send
+ * @param queuePlace its place in the queue; null unless it is queued for its send
  * @param mayHaveLostSend whether it is open and a restored database may lack the record of a send
- * @param others one event for each of the payment's other refunds that is paid or open
+ * @param otherRefunds one event for each of the payment's other refunds that is paid or open
  * @param events the refund's timeline, oldest first
  */
 record RefundView(
         RefundDetails details,
-        Standing standing,
+        ReviewState standing,
         Background background,
-        @Nullable OpenReview work,
+        @Nullable OpenReview inboxItem,
         boolean isPaused,
         Batch.@Nullable State batchState,
-        @Nullable Place place,
+        @Nullable QueuePosition queuePlace,
         boolean mayHaveLostSend,
-        List<Event> others,
+        List<Event> otherRefunds,
         List<Event> events) {
 
     // Keeps the page small. The payment's page has more.
@@ -74,11 +74,11 @@ record RefundView(
     }
 
     /** The time of the newest event. A page carries it, to show what happened after the page was read. */
-    public Instant seen() {
+    public Instant newestEventAt() {
         return events.getLast().at();
     }
 
-    List<Event> after(Instant seen) {
+    List<Event> eventsAfter(Instant seen) {
         return events.stream().filter(event -> event.at().isAfter(seen)).toList();
     }
 
@@ -88,14 +88,14 @@ record RefundView(
 
     /** The review reason, case reason or hold for which the refund waits, as the inbox names it; null if none. */
     public @Nullable String cause() {
-        if (work != null) {
-            return work.reason();
+        if (inboxItem != null) {
+            return inboxItem.reason();
         }
-        return details.hold() == null ? null : WaitingRefunds.HELD + details.hold();
+        return details.hold() == null ? null : WaitingRefunds.HELD_PREFIX + details.hold();
     }
 
     public boolean waitsForTopUp() {
-        return work != null && work.reason().equals(WorkList.LOW_BALANCE);
+        return inboxItem != null && inboxItem.reason().equals(WorkList.LOW_BALANCE);
     }
 
     /** The provider's newest refusal, failure or explained error; null if there is none, or if a later send was accepted. */
@@ -111,16 +111,16 @@ record RefundView(
 
     /** Whether to warn that the customer may already have the money, before the user pays or decides this refund. */
     public boolean needsWarning() {
-        return (!others.isEmpty() || doubt() != null) && (isUnpaid() || work != null);
+        return (!otherRefunds.isEmpty() || paidOtherwiseWarning() != null) && (isUnpaid() || inboxItem != null);
     }
 
     /**
      * The message key of the strongest sign that the customer may already have the money, such as a dispute or a refund
      * in the provider's dashboard; null if there is no such sign.
      */
-    public @Nullable String doubt() {
+    public @Nullable String paidOtherwiseWarning() {
         if (standing.disputed()) {
-            return "doubt.disputed";
+            return "paid_otherwise.disputed";
         }
         long elsewhere = standing.suspects().stream()
                 .filter(suspect -> suspect.operationKey() == null)
@@ -128,44 +128,44 @@ record RefundView(
                     Money amount = suspect.outflow().amount();
                     return amount == null || amount.currency().equals(refund().currency());
                 })
-                .mapToLong(Entry::countedMinor)
+                .mapToLong(OutflowEntry::countedMinor)
                 .sum();
         if (elsewhere >= refund().amountMinor()) {
-            return "doubt.probably";
+            return "paid_otherwise.probably";
         }
         if (isUnpaid()
                 && !isPaidByProvider()
                 && standing.outflows().stream().anyMatch(own -> own.outflow().counts() && !isOnlyProposed(own))) {
-            return "doubt.reported";
+            return "paid_otherwise.reported";
         }
         if (isInReviewFor(ReviewReason.REFUSAL_UNCLEAR)) {
-            return "doubt.refusal";
+            return "paid_otherwise.refusal";
         }
         if (standing.suspects().stream().anyMatch(suspect -> !suspect.outflow().counts())) {
-            return "doubt.dismissed";
+            return "paid_otherwise.dismissed";
         }
-        return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? null : "doubt.possibly";
+        return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? null : "paid_otherwise.possibly";
     }
 
-    private boolean isOnlyProposed(Entry own) {
-        Resolved proposal = proposal();
+    private boolean isOnlyProposed(OutflowEntry own) {
+        ResolutionRow proposal = proposal();
         return proposal != null
                 && own.outflow().kind() == Outflow.Kind.TRANSFER
-                && own.outflow().reference().equals(Outflow.transferOf(proposal.id()));
+                && own.outflow().reference().equals(Outflow.transferReference(proposal.id()));
     }
 
     /**
      * The payment's other outflows that may already have paid this refund's debt. The largest come first, so that small
      * ones cannot push them off the page.
      */
-    public List<Entry> suspects() {
+    public List<OutflowEntry> suspects() {
         return standing.suspects().stream()
-                .sorted(Comparator.comparingLong(Entry::countedMinor).reversed())
+                .sorted(Comparator.comparingLong(OutflowEntry::countedMinor).reversed())
                 .limit(MAX_LISTED)
                 .toList();
     }
 
-    public List<Entry> confirmedSuspects() {
+    public List<OutflowEntry> confirmedSuspects() {
         return suspects().stream()
                 .filter(suspect -> suspect.outflow().isConfirmed())
                 .toList();
@@ -181,24 +181,24 @@ record RefundView(
     }
 
     /** The open cases other than the one that is the refund's {@link #cause}. */
-    public List<Standing.StoredCase> furtherCases() {
+    public List<ReviewState.StoredCase> furtherCases() {
         return standing.cases().stream()
                 .filter(stored -> !stored.accepted() && !isCause(stored))
                 .toList();
     }
 
-    private boolean isCause(Standing.StoredCase stored) {
-        return work != null
+    private boolean isCause(ReviewState.StoredCase stored) {
+        return inboxItem != null
                 && proposal() == null
-                && work.reason().equals(stored.reason().word());
+                && inboxItem.reason().equals(stored.reason().word());
     }
 
     /**
      * The payment's refunded totals around our send. Null unless the refund was sent to a provider without idempotency
      * keys, and is still open or was looked up after the send.
      */
-    public @Nullable Reads reads() {
-        Reads reads = Reads.of(details);
+    public @Nullable TotalsAroundSend totalsAroundSend() {
+        TotalsAroundSend reads = TotalsAroundSend.of(details);
         return reads == null || (reads.newest() == null && state().isClosed()) ? null : reads;
     }
 
@@ -215,18 +215,18 @@ record RefundView(
     }
 
     /** Whether an outflow of this kind is counted as paying this refund, confirmed or not. */
-    boolean hasOwn(Outflow.Kind kind) {
-        return own(kind).findAny().isPresent();
+    boolean hasOutflow(Outflow.Kind kind) {
+        return outflows(kind).findAny().isPresent();
     }
 
-    private Stream<Outflow> own(Outflow.Kind kind) {
-        return standing.outflows().stream().map(Entry::outflow).filter(own -> own.kind() == kind && own.counts());
+    private Stream<Outflow> outflows(Outflow.Kind kind) {
+        return standing.outflows().stream().map(OutflowEntry::outflow).filter(own -> own.kind() == kind && own.counts());
     }
 
     /** This refund's outflows that the provider has confirmed as paid or pending, and has not contradicted since. */
     private Stream<Outflow> confirmedByProvider() {
-        return own(Outflow.Kind.REFUND)
-                .filter(own -> own.isConfirmed() && !own.status().isInDoubt());
+        return outflows(Outflow.Kind.REFUND)
+                .filter(own -> own.isConfirmed() && !own.status().hasContradictingHint());
     }
 
     boolean isPaidByProvider() {
@@ -262,7 +262,7 @@ record RefundView(
     BankDetailsWait bankDetailsWait() {
         return pendingReply()
                 .map(Observation::detail)
-                .map(BankDetailsWait::from)
+                .map(BankDetailsWait::parse)
                 .orElse(null);
     }
 
@@ -278,7 +278,7 @@ record RefundView(
     /** False only if it is certain that the provider has carried out no send, and has reported no refund. */
     boolean mayBePaid() {
         return mayHaveLostSend
-                || hasOwn(Outflow.Kind.REFUND)
+                || hasOutflow(Outflow.Kind.REFUND)
                 || (!isInReview() && refund().nextAction().equals(NextAction.RECONCILE.word()))
                 || isInReviewFor(ReviewReason.LOST_COMMITS, ReviewReason.OUTCOME_UNKNOWN)
                 || sends().anyMatch(send -> !"not_sent".equals(send.outcome()) && !"declined".equals(send.outcome()))
@@ -292,14 +292,14 @@ record RefundView(
 
     /** Whether another system made this refund, and its caller has declared it as an earlier refund of the payment. */
     public boolean isDeclared() {
-        return passed(Cause.DECLARED);
+        return hadTransition(TransitionCause.DECLARED);
     }
 
     /**
      * The provider's newest verified answer; null if there is none, or if it names no amount. Lines of settlement files
      * are left out, because any reviewer can upload a file of their own making.
      */
-    public @Nullable Observation report() {
+    public @Nullable Observation providerReport() {
         return details.evidence().reversed().stream()
                 .filter(seen -> seen.verified() && !seen.kind().equals("settlement"))
                 .findFirst()
@@ -312,21 +312,21 @@ record RefundView(
      * reported, or treats the refund as unpaid although the provider's answer suggests otherwise.
      */
     public boolean contradictsReport() {
-        Resolved proposal = proposal();
-        Observation report = report();
+        ResolutionRow proposal = proposal();
+        Observation report = providerReport();
         if (proposal == null) {
             return false;
         }
         boolean deniesPayment = List.of(
                         Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
                 .contains(Worded.parse(Resolution.class, proposal.resolution()));
-        Reads reads = reads();
+        TotalsAroundSend reads = totalsAroundSend();
         if (reads != null && reads.newest() != null && isInReview()) {
             return proposal.providerRefundId() != null
-                    ? !reads.mayShowOurs()
+                    ? !reads.mayIncludeOurRefund()
                             || reads.isUnsettled()
                             || !hasAmount(proposal, reads.sentMinor(), refund().currency())
-                    : deniesPayment && (reads.mayShowOurs() || reads.isUnsettled());
+                    : deniesPayment && (reads.mayIncludeOurRefund() || reads.isUnsettled());
         }
         if (proposal.providerRefundId() == null) {
             return deniesPayment
@@ -338,7 +338,7 @@ record RefundView(
                 || !hasAmount(proposal, report.amountMinor(), report.currency());
     }
 
-    private static boolean hasAmount(Resolved proposal, @Nullable Long minor, @Nullable String currency) {
+    private static boolean hasAmount(ResolutionRow proposal, @Nullable Long minor, @Nullable String currency) {
         return Objects.equals(proposal.effectMinor(), minor) && Objects.equals(proposal.effectCurrency(), currency);
     }
 
@@ -364,8 +364,8 @@ record RefundView(
      * The proposed decision that waits for approval, even if it is outdated; null if there is none. The approval of a
      * new refund is left out, because it has a page of its own.
      */
-    public @Nullable Resolved proposal() {
-        Long id = standing.proposal() != null || work == null ? standing.proposal() : work.awaitingApproval();
+    public @Nullable ResolutionRow proposal() {
+        Long id = standing.proposal() != null || inboxItem == null ? standing.proposal() : inboxItem.awaitingApproval();
         return details.resolutions().stream()
                 .filter(proposal -> Objects.equals(id, proposal.id())
                         && !proposal.resolution().equals(Resolution.SEND_WORD))
@@ -380,16 +380,16 @@ record RefundView(
     /** Whether the refund has failed or was returned, and was not paid in another way. */
     public boolean isUnpaid() {
         return (state() == RefundState.FAILED || state() == RefundState.RETURNED)
-                && !Cause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());
+                && !TransitionCause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());
     }
 
     /** Whether any of the refund's state transitions had this cause. */
-    boolean passed(Cause cause) {
+    boolean hadTransition(TransitionCause cause) {
         return details.transitions().stream().anyMatch(change -> change.cause().equals(cause.word()));
     }
 
     /** The query string that selects this refund in the desk's addresses. */
-    public String query() {
+    public String queryString() {
         return "?scope=" + refund().scope() + "&key=" + CurrentUser.encode(refund().operationKey());
     }
 }

@@ -14,12 +14,12 @@ import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.AuditLog;
-import dev.refundfence.store.query.QueuePlaces;
+import dev.refundfence.store.query.QueuePositions;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Subject;
 import java.util.List;
 import java.util.Objects;
@@ -39,7 +39,7 @@ final class RefundViews {
     private final Resolutions resolutions;
     private final WorkList work;
     private final ProviderControls controls;
-    private final QueuePlaces places;
+    private final QueuePositions places;
     private final Batches batches;
     private final RefundsProperties properties;
 
@@ -50,7 +50,7 @@ final class RefundViews {
             Resolutions resolutions,
             WorkList work,
             ProviderControls controls,
-            QueuePlaces places,
+            QueuePositions places,
             Batches batches,
             RefundsProperties properties) {
         this.properties = properties;
@@ -69,14 +69,14 @@ final class RefundViews {
         RefundKey key = key(scope, operationKey);
         // Read before the details. If the refund changes in between, a form carries the older version and is refused,
         // so nobody decides on facts that the page did not show.
-        Standing standing = standing(key);
+        ReviewState standing = standing(key);
         RefundDetails details = refunds.details(key);
         if (details == null) {
             throw notFound();
         }
         Background background = background(key);
         RefundDetails.Refund refund = details.refund();
-        List<Timeline.Event> others = Timeline.others(
+        List<Timeline.Event> others = Timeline.otherRefunds(
                 details, refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS), user);
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new RefundView(
@@ -84,19 +84,19 @@ final class RefundViews {
                 standing,
                 background,
                 work.find(key),
-                controls.of(refund.provider()).sendsPaused(),
+                controls.get(refund.provider()).sendsPaused(),
                 Optional.ofNullable(refund.batchId())
                         .flatMap(batches::find)
                         .map(Batch::state)
                         .orElse(null),
-                places.of(refund),
+                places.find(refund),
                 mayHaveLostSend,
                 others,
                 Timeline.of(details, standing, background, others, user));
     }
 
     private Background background(RefundKey key) {
-        RefundQueries.Ordered found = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        RefundQueries.RefundWithExtras found = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
         var handling = new AuditLog.Filter(
                 null,
                 OperatorActions.Kind.HANDLE_RETURN.word(),
@@ -106,7 +106,7 @@ final class RefundViews {
         return new Background(
                 found.extras().reason(),
                 payments.find(key.scope(), found.refund().paymentId())
-                        .map(stored -> stored.payment().at().providerPaymentId())
+                        .map(stored -> stored.payment().providerRef().providerPaymentId())
                         .orElse(null),
                 // Other callers may have a refund with the same operation key.
                 log.page(handling, null, MAX_OTHER_REFUNDS).stream()
@@ -115,8 +115,8 @@ final class RefundViews {
                         .orElse(null));
     }
 
-    Standing standing(RefundKey key) {
-        Standing standing = resolutions.standing(new Subject.OfRefund(key));
+    ReviewState standing(RefundKey key) {
+        ReviewState standing = resolutions.reviewState(new Subject.OfRefund(key));
         if (standing == null) {
             throw notFound();
         }
@@ -127,7 +127,7 @@ final class RefundViews {
     RefundDetails.@Nullable Refund find(String scope, String operationKey) {
         return Scope.isValid(scope) && OperationKey.isValid(operationKey)
                 ? Optional.ofNullable(refunds.find(key(scope, operationKey)))
-                        .map(RefundQueries.Ordered::refund)
+                        .map(RefundQueries.RefundWithExtras::refund)
                         .orElse(null)
                 : null;
     }
@@ -139,7 +139,7 @@ final class RefundViews {
         ProviderProperties provider = properties.providers().get(name);
         String address = properties.desk().dashboards().get(name);
         if (address == null && provider != null && provider.enabled()) {
-            address = provider.installedType().dashboard(provider.settings());
+            address = provider.installedType().dashboardUrl(provider.settings());
         }
         String payment = view.background().providerPaymentId();
         return address == null || payment == null ? null : address.replace("{payment}", CurrentUser.encode(payment));
@@ -153,6 +153,6 @@ final class RefundViews {
     }
 
     static ProblemException notFound() {
-        return DeskProblem.DESK_NOT_FOUND.because("refund.not_found");
+        return DeskProblem.DESK_NOT_FOUND.exception("refund.not_found");
     }
 }

@@ -4,17 +4,17 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.desk.RefundView.Background;
 import dev.refundfence.core.Money;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Refund;
-import dev.refundfence.store.query.RefundDetails.Resolved;
+import dev.refundfence.store.query.RefundDetails.ResolutionRow;
 import dev.refundfence.store.query.RefundDetails.Transition;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,11 +61,11 @@ final class Timeline {
 
     /** A refund's timeline, oldest first and never empty. */
     static List<Event> of(
-            RefundDetails details, Standing standing, Background background, List<Event> others, CurrentUser user) {
+            RefundDetails details, ReviewState standing, Background background, List<Event> others, CurrentUser user) {
         Timeline timeline = new Timeline(details, user);
         Refund refund = details.refund();
         boolean isDeclared =
-                details.transitions().stream().anyMatch(change -> change.cause().equals(Cause.DECLARED.word()));
+                details.transitions().stream().anyMatch(change -> change.cause().equals(TransitionCause.DECLARED.word()));
         timeline.add(
                 refund.createdAt(),
                 "",
@@ -84,7 +84,7 @@ final class Timeline {
         timeline.events.addAll(decisions(details.resolutions()));
 
         details.transitions().forEach(timeline::addTransition);
-        for (Standing.StoredCase stored : standing.cases()) {
+        for (ReviewState.StoredCase stored : standing.cases()) {
             timeline.add(stored.since(), "warn", message("cause." + stored.reason().word()), null);
         }
         var handled = background.handled();
@@ -95,7 +95,7 @@ final class Timeline {
     }
 
     /** One event for each refund in {@code ofPayment}, except the one that {@code details} describes. */
-    static List<Event> others(RefundDetails details, List<Refund> ofPayment, CurrentUser user) {
+    static List<Event> otherRefunds(RefundDetails details, List<Refund> ofPayment, CurrentUser user) {
         Timeline timeline = new Timeline(details, user);
         for (Refund other : ofPayment) {
             if (!other.operationKey().equals(details.refund().operationKey())) {
@@ -194,9 +194,9 @@ final class Timeline {
     }
 
     /** The newest decisions about a refund or a payment, the oldest of them first. */
-    static List<Event> decisions(List<Resolved> resolutions) {
+    static List<Event> decisions(List<ResolutionRow> resolutions) {
         List<Event> events = new ArrayList<>();
-        for (Resolved decided :
+        for (ResolutionRow decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MAX_DECISIONS), resolutions.size())) {
             // For the approval of a new refund, only the approval is added. The timeline already shows the proposal as
             // the request, and a rejection as the cancel.
@@ -238,7 +238,7 @@ final class Timeline {
             case "completed", "confirm_succeeded" -> add(change.at(), "good", message("change.completed"), null);
             case "confirm_nothing_moved" -> add(change.at(), "bad", message("change.failed"), null);
             case "refused", "failed" ->
-                add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failure(reason)));
+                add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failureReason(reason)));
             case "returned" -> add(change.at(), "bad", message(title), null);
             case "review" -> add(change.at(), "warn", message(title), message("cause." + change.reviewReason()));
             case "cancelled" -> {

@@ -121,7 +121,7 @@ public final class Dispatcher {
     }
 
     private void startOrWake(Admissions.Refund refund) {
-        if (refund.ranOut()) {
+        if (refund.previousAdmissionExpired()) {
             terminateIfStuck(refund);
         }
         if (refund.attempt() > 0) {
@@ -137,7 +137,7 @@ public final class Dispatcher {
         RefundKey key = refund.request().key();
         try {
             WorkflowExecutionDescription run =
-                    client.newUntypedWorkflowStub(WorkflowIds.of(key)).describe();
+                    client.newUntypedWorkflowStub(WorkflowIds.forRefund(key)).describe();
             // Check the database last: during an outage of Temporal, describe() blocks, and the run may claim its
             // refund meanwhile.
             if (run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
@@ -162,7 +162,7 @@ public final class Dispatcher {
 
     private void lookUp(Admissions.LookUp lookUp) {
         // An exception, such as a database failure, counts as a refusal, which pauses the provider's other look-ups.
-        Duration pause = OutflowCalls.REST_AFTER_REFUSAL;
+        Duration pause = OutflowCalls.PAUSE_AFTER_REFUSAL;
         String provider = lookUp.permits().provider();
         Long outflowId = lookUp.outflowId();
         try {
@@ -175,7 +175,7 @@ public final class Dispatcher {
                                     Objects.requireNonNull(lookUp.paymentId()))
                             : outflows.lookUp(provider, outflowId));
         } finally {
-            admissions.lookedUp(lookUp, pause);
+            admissions.lookUpFinished(lookUp, pause);
         }
     }
 }

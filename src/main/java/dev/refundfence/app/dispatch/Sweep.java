@@ -58,7 +58,7 @@ final class Sweep {
     void sweep() {
         try {
 
-            while (holds.liftLeftOver(PAGE_SIZE).size() >= PAGE_SIZE
+            while (holds.liftAfterFailover(PAGE_SIZE).size() >= PAGE_SIZE
                     || lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
             }
@@ -82,7 +82,7 @@ final class Sweep {
         try {
             RefundSearch.Page page = refunds.page(IN_REVIEW, lastReview, PAGE_SIZE);
             lastReview = page.next();
-            for (RefundQueries.Ordered found : page.items()) {
+            for (RefundQueries.RefundWithExtras found : page.items()) {
                 RefundDetails.Refund refund = found.refund();
                 Money amount = new Money(refund.amountMinor(), refund.currency());
                 var review = new RefundRequest(refund.key(), refund.paymentId(), amount, RefundRequest.Extras.NONE);

@@ -8,7 +8,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.operations.BacklogCounts;
 import dev.refundfence.store.operations.BacklogCounts.Backlog;
-import dev.refundfence.store.operations.BacklogCounts.Backlog.Jobs;
+import dev.refundfence.store.operations.BacklogCounts.Backlog.JobCount;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -72,7 +72,7 @@ class BacklogGauges {
     }
 
     private void publish(Backlog open) {
-        publish("refund.jobs.open", open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, Jobs::count)));
+        publish("refund.jobs.open", open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, JobCount::count)));
         publish("refund.oldest.open.age", rows("provider", open.oldest()));
         publish("refund.review.open", rows("reason", withEveryReason(open.reviews())));
         publish("refund.held", rows("reason", open.held()));
@@ -100,7 +100,7 @@ class BacklogGauges {
                 .register(registry);
     }
 
-    private static Tags tags(Jobs jobs) {
+    private static Tags tags(JobCount jobs) {
         return Tags.of("provider", jobs.provider(), "state", jobs.state().word());
     }
 

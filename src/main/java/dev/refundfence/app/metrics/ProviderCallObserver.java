@@ -6,7 +6,7 @@ import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class ProviderCallObserver {
             Object result = call.proceed();
             outcome = outcome(result);
             return result;
-        } catch (UnreadPaymentException unread) {
+        } catch (PaymentReadException unread) {
             outcome = outcome(unread.notSent());
             throw unread;
         } finally {

@@ -67,10 +67,10 @@ class RefundMetrics implements Consumer<MetricEvent> {
             }
             case MetricEvent.LateReply late -> count("refund.stale.attempts.blocked", "cause", "call_result");
             case MetricEvent.TakenOver taken -> count("refund.takeovers");
-            case MetricEvent.Observed seen ->
+            case MetricEvent.EvidenceStored seen ->
                 count("refund.observations", "kind", seen.kind(), "matched", String.valueOf(seen.matched()));
-            case MetricEvent.Moved moved -> onMoved(moved);
-            case MetricEvent.AdmissionRanOut ranOut -> count("refund.admissions.expired");
+            case MetricEvent.StateChanged moved -> onMoved(moved);
+            case MetricEvent.AdmissionExpired ranOut -> count("refund.admissions.expired");
         }
     }
 
@@ -103,7 +103,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
         }
     }
 
-    private void onMoved(MetricEvent.Moved moved) {
+    private void onMoved(MetricEvent.StateChanged moved) {
         if (moved.state() == RefundState.RETURNED) {
             count("refund.returned");
         } else if (moved.state().isClosed()) {

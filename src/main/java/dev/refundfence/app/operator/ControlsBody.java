@@ -89,6 +89,6 @@ public record ControlsBody(
     }
 
     String validReason() {
-        return ResolutionBody.text("reason", reason);
+        return ResolutionBody.requireText("reason", reason);
     }
 }

@@ -4,9 +4,9 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.DatabaseWatch.RestoreQuestion;
-import dev.refundfence.store.operations.Owner;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.FailoverMonitor.RestoreQuestion;
+import dev.refundfence.store.operations.NamespaceBinding;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import java.time.Instant;
@@ -24,9 +24,9 @@ public final class ProviderService {
 
     private final Providers providers;
     private final ProviderControls controls;
-    private final DatabaseWatch database;
+    private final FailoverMonitor database;
 
-    public ProviderService(Providers providers, ProviderControls controls, DatabaseWatch database) {
+    public ProviderService(Providers providers, ProviderControls controls, FailoverMonitor database) {
         this.providers = providers;
         this.controls = controls;
         this.database = database;
@@ -43,15 +43,15 @@ public final class ProviderService {
 
     /** Records a top-up of the balance at the provider. The refunds that waited for it are sent later, in the background. */
     public void reportTopUp(String provider, @Nullable String reason, String operator) {
-        known(provider);
-        controls.reportTopUp(provider, new ProviderControl.By(operator, ResolutionBody.text("reason", reason)));
+        requireKnown(provider);
+        controls.reportTopUp(provider, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)));
         LOG.info("The balance at {} is topped up", provider);
     }
 
     public ProviderControl change(String provider, ControlsBody body, String operator) {
-        ProviderControl before = known(provider);
+        ProviderControl before = requireKnown(provider);
         ProviderControl.Change change = body.change();
-        ProviderControl.By by = new ProviderControl.By(operator, body.validReason());
+        ProviderControl.AuditInfo by = new ProviderControl.AuditInfo(operator, body.validReason());
         if (body.isResume()) {
             decideAboutDatabase(before, body, by);
         }
@@ -76,14 +76,14 @@ public final class ProviderService {
     public void confirmNotRestored(Instant since, @Nullable String reason, String operator) {
         try {
             if (!database.confirmNotRestored(
-                    since, new ProviderControl.By(operator, ResolutionBody.text("reason", reason)))) {
+                    since, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)))) {
                 throw database.isUnadopted()
                         ? databaseAwaitsDecision()
                         : new ProblemException(
                                 OperatorProblem.PAUSE_CHANGED,
                                 "not_restored_since: no question about a restore is open; it may be answered already");
             }
-        } catch (Owner.UnavailableException e) {
+        } catch (NamespaceBinding.UnavailableException e) {
             throw new ProblemException(
                     OperatorProblem.TEMPORAL_UNAVAILABLE,
                     "the database is checked against Temporal first; try again: " + e.getMessage());
@@ -93,7 +93,7 @@ public final class ProviderService {
 
     // Before a resume: adopts the database, or confirms that it was not restored, as the body asks. Without either,
     // refuses the resume while the database awaits that decision, because no send could begin anyway.
-    private void decideAboutDatabase(ProviderControl before, ControlsBody body, ProviderControl.By by) {
+    private void decideAboutDatabase(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
         Instant notRestoredSince = body.notRestoredSinceTime();
         // Check the pause first: an adoption or a confirmation also lifts pauses, and cannot be undone.
         if ((body.adoptsDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.changedAtTime())) {
@@ -102,7 +102,7 @@ public final class ProviderService {
         if (body.adoptsDatabase()) {
             adopt(by, body.hasCheckedTransfers());
         } else if (notRestoredSince != null) {
-            confirmNotRestored(notRestoredSince, by.why(), by.who());
+            confirmNotRestored(notRestoredSince, by.reason(), by.operator());
         } else if (database.isUnadopted()) {
             throw databaseAwaitsDecision();
         }
@@ -123,10 +123,10 @@ public final class ProviderService {
                                 + " (--new-database)");
     }
 
-    private void adopt(ProviderControl.By by, boolean transfersChecked) {
+    private void adopt(ProviderControl.AuditInfo by, boolean transfersChecked) {
         try {
             switch (database.adopt(by, transfersChecked)) {
-                case UNADOPTED, QUESTIONED -> LOG.warn("the database is adopted");
+                case UNADOPTED, RESTORE_SUSPECTED -> LOG.warn("the database is adopted");
                 case INTACT ->
                     throw StrictJson.invalid(
                             "new_database: the database is adopted already, or no loss was noticed; resume"
@@ -135,9 +135,9 @@ public final class ProviderService {
                     throw new ProblemException(
                             OperatorProblem.DATABASE_CHANGED, "another database is in use: stop its instances first");
             }
-        } catch (DatabaseWatch.TransfersLostException e) {
+        } catch (FailoverMonitor.TransfersLostException e) {
             throw new ProblemException(OperatorProblem.DATABASE_CHANGED, String.valueOf(e.getMessage()));
-        } catch (Owner.UnavailableException e) {
+        } catch (NamespaceBinding.UnavailableException e) {
             throw new ProblemException(
                     OperatorProblem.TEMPORAL_UNAVAILABLE,
                     "an adoption is recorded in Temporal first; try again: " + e.getMessage());
@@ -153,8 +153,8 @@ public final class ProviderService {
 
     // The provider's controls, or a 404. A provider that is no longer configured is found if it has stored controls, so
     // that its pause can still be lifted.
-    public ProviderControl known(String provider) {
-        ProviderControl now = controls.of(provider);
+    public ProviderControl requireKnown(String provider) {
+        ProviderControl now = controls.get(provider);
         if (providers.find(provider) == null && now.changedBy() == null) {
             throw new ProblemException(
                     RequestProblem.NOT_FOUND, "there is no such provider; configured are " + providers.names());

@@ -22,7 +22,7 @@ public final class RefundRequestService {
     }
 
     /** One refund that an operator requests on behalf of a caller. The approver reads its {@code reason}. */
-    public record Line(
+    public record OperatorRefund(
             String scope,
             String operationKey,
             String paymentId,
@@ -31,7 +31,7 @@ public final class RefundRequestService {
             @Nullable String reason) {}
 
     /** {@code status}: {@code accepted}, {@code already_accepted}, or {@code refused} with a code and its detail. */
-    public record LineResult(
+    public record RequestResult(
             String scope,
             String operationKey,
             String status,
@@ -39,9 +39,9 @@ public final class RefundRequestService {
             @Nullable String detail) {}
 
     /** Requests the refund, which then waits for another operator's approval. A dry run stores nothing. */
-    public LineResult request(Line line, boolean dryRun, String operator) {
-        if (!VisibleCallers.include(line.scope())) {
-            throw CallerLimits.refusal();
+    public RequestResult request(OperatorRefund line, boolean dryRun, String operator) {
+        if (!VisibleCallers.isVisible(line.scope())) {
+            throw CallerAccessInterceptor.refusal();
         }
         var order = new RefundOrder(
                 line.scope(),
@@ -60,11 +60,11 @@ public final class RefundRequestService {
         };
     }
 
-    private static LineResult result(Line line, AcceptAnswer answer) {
+    private static RequestResult result(OperatorRefund line, AcceptAnswer answer) {
         return switch (answer) {
-            case AcceptAnswer.Accepted now -> new LineResult(line.scope(), line.operationKey(), "accepted", null, null);
+            case AcceptAnswer.Accepted now -> new RequestResult(line.scope(), line.operationKey(), "accepted", null, null);
             case AcceptAnswer.AlreadyAccepted before ->
-                new LineResult(line.scope(), line.operationKey(), "already_accepted", null, null);
+                new RequestResult(line.scope(), line.operationKey(), "already_accepted", null, null);
             case AcceptAnswer.Refused refusal -> refused(line, refusal.code().word(), refusal.message());
             case AcceptAnswer.Conflict conflict ->
                 refused(
@@ -74,7 +74,7 @@ public final class RefundRequestService {
         };
     }
 
-    private static LineResult refused(Line line, String code, String detail) {
-        return new LineResult(line.scope(), line.operationKey(), "refused", code, detail);
+    private static RequestResult refused(OperatorRefund line, String code, String detail) {
+        return new RequestResult(line.scope(), line.operationKey(), "refused", code, detail);
     }
 }

@@ -46,20 +46,20 @@ public record ResolutionBody(
     private static final int MAX_ID_LENGTH = 255;
 
     /** For a resolution that names no refund id, amount, outflow, case or dispute. */
-    public static ResolutionBody plain(
+    public static ResolutionBody withoutDetails(
             @Nullable String resolution, String version, @Nullable String evidence, @Nullable String reason) {
         return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null, null);
     }
 
     /** Throws a {@link ProblemException} that names the first field which is missing or malformed. */
     public Proposal proposal(Subject subject, String operator) {
-        Resolution wanted = wanted();
+        Resolution wanted = parseResolution();
         if (version == null || !version.matches("[0-9a-f]{32}")) {
             throw StrictJson.invalid(
                     "version must be the version that you saw when you looked at the refund or payment");
         }
         Proposal.Details details = details(wanted);
-        var grounds = new Proposal.Grounds(text("evidence", evidence), text("reason", reason));
+        var grounds = new Proposal.Justification(requireText("evidence", evidence), requireText("reason", reason));
         try {
             return new Proposal(subject, version, wanted, details, grounds, operator);
         } catch (IllegalArgumentException misplaced) {
@@ -67,7 +67,7 @@ public record ResolutionBody(
         }
     }
 
-    public Resolution wanted() {
+    public Resolution parseResolution() {
         return Stream.of(Resolution.values())
                 .filter(known -> known.word().equals(resolution))
                 .findAny()
@@ -107,7 +107,7 @@ public record ResolutionBody(
     }
 
     /** Returns the value of the field "evidence" or "reason". Throws {@link ProblemException} if empty or too long. */
-    public static String text(String field, @Nullable String value) {
+    public static String requireText(String field, @Nullable String value) {
         if (value == null || value.isBlank()) {
             throw new ProblemException(OperatorProblem.of(field, "missing"), field + " must not be empty");
         }

@@ -5,7 +5,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Subject;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,23 +20,23 @@ public final class ReviewService {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewService.class);
 
     private final Resolutions resolutions;
-    private final Resolutions.Manner manner;
+    private final Resolutions.DecisionMode manner;
 
-    public ReviewService(Resolutions resolutions, Resolutions.Manner manner) {
+    public ReviewService(Resolutions resolutions, Resolutions.DecisionMode manner) {
         this.resolutions = resolutions;
         this.manner = manner;
     }
 
     /** A copy for a request that decides many refunds at once, in which some resolutions are not allowed. */
     public ReviewService forBulk() {
-        return new ReviewService(resolutions, Resolutions.Manner.IN_BULK);
+        return new ReviewService(resolutions, Resolutions.DecisionMode.BULK);
     }
 
     /** {@code status}: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
     public record Outcome(long id, String status) {}
 
-    public Standing standing(Subject subject) {
-        Standing standing = resolutions.standing(subject);
+    public ReviewState standing(Subject subject) {
+        ReviewState standing = resolutions.reviewState(subject);
         if (standing == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund or payment");
         }
@@ -53,7 +53,7 @@ public final class ReviewService {
     }
 
     public Outcome reject(long id, @Nullable String reason, String operator) {
-        return outcome(resolutions.reject(id, ResolutionBody.text("reason", reason), operator));
+        return outcome(resolutions.reject(id, ResolutionBody.requireText("reason", reason), operator));
     }
 
     /** Converts and logs the store's answer. Throws a {@link ProblemException} for a refusal. */

@@ -178,7 +178,7 @@ public final class SingleSignOn {
     }
 
     /** Whether the issuer must be asked again before this grant is used. */
-    public boolean isOld(Grant grant) {
+    public boolean needsRefresh(Grant grant) {
         return Duration.between(grant.receivedAt(), Instant.now()).abs().compareTo(settings.maxAge()) > 0;
     }
 
@@ -230,21 +230,21 @@ public final class SingleSignOn {
     }
 
     /** The operator who sent an access token that {@link #decodeAccessToken} has verified. */
-    public Login login(Jwt accessToken) {
+    public AuthenticatedOperator login(Jwt accessToken) {
         return login(claims(accessToken.getClaims()));
     }
 
     /** The operator with these claims, less any role or caller that a newer token of the account lacks. */
-    public Login login(Claims claims) {
+    public AuthenticatedOperator login(Claims claims) {
         List<String> authorities = accounts.rolesStillHeld(claims);
         if (authorities == null) {
             throw refusal(
                     "this account has worked here as another person; your administrator must release it (docs/how-to/single-sign-on.md)");
         }
-        return new Login(claims.person(), authorities);
+        return new AuthenticatedOperator(claims.person(), authorities);
     }
 
-    /** The {@link Login#authorities} of all accounts of this person, as last seen. */
+    /** The {@link AuthenticatedOperator#authorities} of all accounts of this person, as last seen. */
     public Set<String> rolesOf(String person) {
         return settings.isOn() ? accounts.rolesOf(person) : Set.of();
     }
@@ -271,7 +271,7 @@ public final class SingleSignOn {
         return new Claims(
                 subject,
                 person.toLowerCase(Locale.ROOT),
-                Login.authorities(settings.rolesOf(groups), settings.callersOf(groups)),
+                AuthenticatedOperator.authorities(settings.rolesOf(groups), settings.callersOf(groups)),
                 issued);
     }
 

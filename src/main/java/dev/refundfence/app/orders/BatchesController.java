@@ -2,9 +2,9 @@ package dev.refundfence.app.orders;
 
 import static dev.refundfence.http.SignedPaths.CLIENT;
 
-import dev.refundfence.app.batch.BatchAnswer;
-import dev.refundfence.app.batch.BatchAnswer.BatchPage;
-import dev.refundfence.app.batch.BatchAnswer.LinePage;
+import dev.refundfence.app.batch.BatchResponse;
+import dev.refundfence.app.batch.BatchResponse.BatchPage;
+import dev.refundfence.app.batch.BatchResponse.LinePage;
 import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.core.Scope;
 import dev.refundfence.http.CsvBody;
@@ -53,7 +53,7 @@ class BatchesController {
     @Operation(operationId = "uploadBatch", summary = "Upload a file of refunds; safe to repeat")
     @ApiResponse(responseCode = "200", description = "Already uploaded")
     @ApiResponse(responseCode = "201", description = "Uploaded")
-    ResponseEntity<BatchAnswer> upload(
+    ResponseEntity<BatchResponse> upload(
             @RequestAttribute(CLIENT) String client,
             @RequestParam(required = false) @Nullable String name,
             @RequestBody(
@@ -85,7 +85,7 @@ class BatchesController {
     /** Shows a batch with its preview and its progress. */
     @GetMapping("/{id}")
     @Operation(operationId = "getBatch", summary = "Get a batch with its preview and progress")
-    BatchAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String id) {
+    BatchResponse show(@RequestAttribute(CLIENT) String client, @PathVariable String id) {
         return api.show(caller(client), id);
     }
 
@@ -110,7 +110,7 @@ class BatchesController {
     /** Starts to pay a checked batch. If it has {@code needs_approval}, only an approver can start it. */
     @PostMapping("/{id}/start")
     @Operation(operationId = "startBatch", summary = "Start to pay a checked batch")
-    BatchAnswer start(
+    BatchResponse start(
             @RequestAttribute(CLIENT) String client,
             @PathVariable String id,
             @RequestBody(required = true) StartBody body) {
@@ -120,21 +120,21 @@ class BatchesController {
     /** Stops every send that has not begun. */
     @PostMapping("/{id}/pause")
     @Operation(operationId = "pauseBatch", summary = "Pause a batch")
-    BatchAnswer pause(@RequestAttribute(CLIENT) String client, @PathVariable String id) {
+    BatchResponse pause(@RequestAttribute(CLIENT) String client, @PathVariable String id) {
         return api.pause(caller(client), id, null);
     }
 
     /** Ends a pause. Only an operator can end a pause that an operator or a failover has caused. */
     @PostMapping("/{id}/resume")
     @Operation(operationId = "resumeBatch", summary = "Resume a paused batch")
-    BatchAnswer resume(@RequestAttribute(CLIENT) String client, @PathVariable String id) {
+    BatchResponse resume(@RequestAttribute(CLIENT) String client, @PathVariable String id) {
         return api.resume(caller(client), id);
     }
 
     /** Cancels every line whose send has not begun. Refunds that were already sent go on to their end. */
     @PostMapping("/{id}/cancel")
     @Operation(operationId = "cancelBatch", summary = "Cancel what is not sent yet")
-    BatchAnswer cancel(@RequestAttribute(CLIENT) String client, @PathVariable String id) {
+    BatchResponse cancel(@RequestAttribute(CLIENT) String client, @PathVariable String id) {
         return api.cancel(caller(client), id, null);
     }
 

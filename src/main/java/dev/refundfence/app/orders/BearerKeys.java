@@ -1,6 +1,6 @@
 package dev.refundfence.app.orders;
 
-import dev.refundfence.app.reviews.RequestRules;
+import dev.refundfence.app.reviews.RequestSecurityChecks;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestAuthenticator;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scopes the callers' names by the SHA-256 of their keys, in lower-case hex
  */
-record BearerKeys(Map<String, String> scopes) implements RequestAuthenticator.Keys {
+record BearerKeys(Map<String, String> scopes) implements RequestAuthenticator.BearerKeyResolver {
 
     private static final Pattern HEADER = Pattern.compile("(?i:Bearer) (\\p{Graph}{32,})");
 
@@ -26,7 +26,7 @@ record BearerKeys(Map<String, String> scopes) implements RequestAuthenticator.Ke
         if (header == null || request.getHeader("Signature") != null) {
             return null;
         }
-        if (RequestRules.encrypted(request) != null) {
+        if (RequestSecurityChecks.checkTls(request) != null) {
             throw new ProblemException(
                     OrderProblem.HTTPS_REQUIRED,
                     "a bearer key is taken only over https or from this machine, and one that was sent in the clear"

@@ -75,7 +75,7 @@ class CallersDocument {
                 .addSecurityItem(new SecurityRequirement().addList("bearerKey"));
         document.schema("RefundState", oneOf(Stream.of(RefundState.values()).map(RefundState::word)));
         Schema<?> refund =
-                Objects.requireNonNull(document.getComponents().getSchemas().get("RefundAnswer"));
+                Objects.requireNonNull(document.getComponents().getSchemas().get("RefundResponse"));
         refund.addProperty("state", named("RefundState"));
         document.schema("RefundEventData", withoutWhatEventsLack(refund));
         document.schema("OutflowEventData", outflow());

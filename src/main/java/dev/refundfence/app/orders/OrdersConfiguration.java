@@ -5,7 +5,7 @@ import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.http.ApiDocument;
 import dev.refundfence.http.ErrorPage;
-import dev.refundfence.http.HeaderLimit;
+import dev.refundfence.http.HeaderLimitFilter;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.Nonces;
 import dev.refundfence.http.ProblemCode;
@@ -34,7 +34,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Wires the callers' HTTP API: authentication, rate limits and the OpenAPI document. */
 @Configuration(proxyBeanMethods = false)
-@Import({ErrorPage.class, HeaderLimit.class})
+@Import({ErrorPage.class, HeaderLimitFilter.class})
 class OrdersConfiguration implements WebMvcConfigurer {
 
     /**
@@ -65,8 +65,8 @@ class OrdersConfiguration implements WebMvcConfigurer {
                 "/v1/**",
                 new RequestAuthenticator(
                         new SignatureVerifier(secrets, properties.signatureWindow()),
-                        new IntakeNonces(nonces, Nonces.kept(properties.signatureWindow())),
-                        new ClientAllowance(perSecond, bulkhead),
+                        new CallerNonces(nonces, Nonces.retention(properties.signatureWindow())),
+                        new CallerRateLimiter(perSecond, bulkhead),
                         Clock.systemUTC(),
                         new BearerKeys(Map.copyOf(byKey))));
     }

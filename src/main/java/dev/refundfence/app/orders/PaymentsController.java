@@ -152,7 +152,7 @@ class PaymentsController {
     @Operation(operationId = "registerPayment", summary = "Register a captured payment; safe to repeat")
     @ApiResponse(responseCode = "200", description = "Already registered, and now up to date")
     @ApiResponse(responseCode = "201", description = "Registered")
-    ResponseEntity<PaymentAnswer> register(
+    ResponseEntity<PaymentResponse> register(
             @RequestAttribute(CLIENT) String client,
             @RequestBody(required = true) PaymentBody body,
             @PathVariable String paymentId) {
@@ -165,7 +165,7 @@ class PaymentsController {
      */
     @PostMapping("/correction")
     @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered wrongly")
-    ResponseEntity<PaymentAnswer> correct(
+    ResponseEntity<PaymentResponse> correct(
             @RequestAttribute(CLIENT) String client,
             @RequestBody(required = true) PaymentBody body,
             @PathVariable String paymentId) {
@@ -178,11 +178,11 @@ class PaymentsController {
         return answer(registrations.correct(parsed(client, paymentId, body)));
     }
 
-    private static ResponseEntity<PaymentAnswer> answer(RegisterAnswer answer) {
+    private static ResponseEntity<PaymentResponse> answer(RegisterAnswer answer) {
         return switch (answer) {
             case RegisterAnswer.Registered r ->
-                Created.at("/v1/payments/" + r.payment().payment().paymentId()).body(PaymentAnswer.of(r.payment()));
-            case RegisterAnswer.Same s -> ResponseEntity.ok(PaymentAnswer.of(s.payment()));
+                Created.at("/v1/payments/" + r.payment().payment().paymentId()).body(PaymentResponse.of(r.payment()));
+            case RegisterAnswer.AlreadyRegistered s -> ResponseEntity.ok(PaymentResponse.of(s.payment()));
             case RegisterAnswer.Refused r -> throw OrderProblem.of(r.code(), r.message());
         };
     }
@@ -193,7 +193,7 @@ class PaymentsController {
      */
     @PostMapping("/dispute")
     @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")
-    PaymentAnswer dispute(
+    PaymentResponse dispute(
             @RequestAttribute(CLIENT) String client,
             @RequestBody(required = true) DisputeBody body,
             @PathVariable String paymentId) {
@@ -206,8 +206,8 @@ class PaymentsController {
         if (id != null && !OperationKey.isValid(id)) {
             throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
         }
-        return PaymentAnswer.of((id == null
-                        ? disputes.mark(scope, validId(paymentId), body.disputed())
+        return PaymentResponse.of((id == null
+                        ? disputes.setDisputed(scope, validId(paymentId), body.disputed())
                         : disputes.reportLoss(scope, validId(paymentId), id, minor, body.disputed()))
                 .orElseThrow(() -> notFound(paymentId)));
     }
@@ -215,17 +215,17 @@ class PaymentsController {
     /** Shows a payment with its balance and its newest refunds. */
     @GetMapping
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
-    PaymentAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String paymentId) {
+    PaymentResponse show(@RequestAttribute(CLIENT) String client, @PathVariable String paymentId) {
         Scope scope = new Scope(client);
         StoredPayment stored = payments.find(scope, validId(paymentId)).orElseThrow(() -> notFound(paymentId));
-        List<RefundAnswer> newest =
+        List<RefundResponse> newest =
                 refunds.page(RefundFilter.ofPayment(scope, paymentId), null, MAX_LISTED).items().stream()
-                        .map(refund -> RefundAnswer.of(refund, false))
+                        .map(refund -> RefundResponse.of(refund, false))
                         .toList();
-        List<OutsideAnswer> outside = payments.outsideMoney(scope, paymentId, MAX_LISTED).stream()
-                .map(OutsideAnswer::of)
+        List<OutsideMoneyResponse> outside = payments.outsideMoney(scope, paymentId, MAX_LISTED).stream()
+                .map(OutsideMoneyResponse::of)
                 .toList();
-        return PaymentAnswer.of(stored, newest, outside);
+        return PaymentResponse.of(stored, newest, outside);
     }
 
     private static PaymentRequest parsed(String scope, String paymentId, PaymentBody body) {
@@ -265,7 +265,7 @@ class PaymentsController {
      * @param refunds Its newest 100 refunds. Only the reply to GET has them.
      * @param outside The newest 100 entries of the outside amount. Only the reply to GET has them.
      */
-    record PaymentAnswer(
+    record PaymentResponse(
             String paymentId,
             String provider,
             String providerAccount,
@@ -278,20 +278,20 @@ class PaymentsController {
             long excessMinor,
             long refundableMinor,
             boolean disputed,
-            @Nullable List<RefundAnswer> refunds,
-            @Nullable List<OutsideAnswer> outside) {
+            @Nullable List<RefundResponse> refunds,
+            @Nullable List<OutsideMoneyResponse> outside) {
 
-        static PaymentAnswer of(StoredPayment stored) {
+        static PaymentResponse of(StoredPayment stored) {
             return of(stored, null, null);
         }
 
-        static PaymentAnswer of(
-                StoredPayment stored, @Nullable List<RefundAnswer> refunds, @Nullable List<OutsideAnswer> outside) {
-            return new PaymentAnswer(
+        static PaymentResponse of(
+                StoredPayment stored, @Nullable List<RefundResponse> refunds, @Nullable List<OutsideMoneyResponse> outside) {
+            return new PaymentResponse(
                     stored.payment().paymentId(),
-                    stored.payment().at().provider(),
-                    stored.payment().at().account(),
-                    stored.payment().at().providerPaymentId(),
+                    stored.payment().providerRef().provider(),
+                    stored.payment().providerRef().account(),
+                    stored.payment().providerRef().providerPaymentId(),
                     stored.payment().captured().currency(),
                     stored.payment().captured().minor(),
                     stored.reservedMinor(),
@@ -317,7 +317,7 @@ class PaymentsController {
      * @param source How we learned of it, such as {@code event}, {@code lookup}, {@code settlement} or {@code history}.
      * @param since Since when it counts against the balance.
      */
-    record OutsideAnswer(
+    record OutsideMoneyResponse(
             String kind,
             String reference,
             String state,
@@ -327,10 +327,10 @@ class PaymentsController {
             String source,
             @Nullable Instant since) {
 
-        static OutsideAnswer of(PaymentBooks.Entry entry) {
+        static OutsideMoneyResponse of(PaymentBooks.OutflowEntry entry) {
             Outflow outflow = entry.outflow();
             Money amount = outflow.amount();
-            return new OutsideAnswer(
+            return new OutsideMoneyResponse(
                     outflow.kind().word(),
                     outflow.reference(),
                     outflow.state().word(),

@@ -1,7 +1,7 @@
 package dev.refundfence.app.orders;
 
 import static dev.refundfence.http.SignedPaths.CLIENT;
-import static dev.refundfence.http.SignedPaths.KEY;
+import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
 
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.core.OperationKey;
@@ -20,7 +20,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.intake.Cancellations;
-import dev.refundfence.store.query.QueuePlaces;
+import dev.refundfence.store.query.QueuePositions;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundFilter;
 import dev.refundfence.store.query.RefundQueries;
@@ -67,14 +67,14 @@ class RefundsController {
     private final Cancellations cancellations;
     private final RefundQueries refunds;
     private final RefundSearch search;
-    private final QueuePlaces places;
+    private final QueuePositions places;
 
     RefundsController(
             RefundRequests requests,
             Cancellations cancellations,
             RefundQueries refunds,
             RefundSearch search,
-            QueuePlaces places) {
+            QueuePositions places) {
         this.requests = requests;
         this.cancellations = cancellations;
         this.refunds = refunds;
@@ -112,10 +112,10 @@ class RefundsController {
     @Operation(operationId = "requestRefund", summary = "Request a refund; safe to repeat with the same key")
     @ApiResponse(responseCode = "200", description = "Already accepted")
     @ApiResponse(responseCode = "201", description = "Accepted")
-    ResponseEntity<RefundAnswer> requestRefund(
+    ResponseEntity<RefundResponse> requestRefund(
             @RequestAttribute(CLIENT) String client,
             @RequestAttribute(name = SignedPaths.NONCE, required = false) @Nullable RequestNonce nonce,
-            @RequestHeader(KEY) String key,
+            @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) RefundBody body) {
         PaymentsController.PaymentBody payment = body.payment();
         String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
@@ -134,7 +134,7 @@ class RefundsController {
                 payment == null ? null : payment.order(client, paymentId),
                 null,
                 null);
-        RefundAnswer answer = accept(order, nonce);
+        RefundResponse answer = accept(order, nonce);
         return answer.replayed()
                 ? ResponseEntity.ok(answer)
                 : Created.at("/v1/refunds/" + key).body(answer);
@@ -144,7 +144,7 @@ class RefundsController {
      * Stores the refund, or returns the one already stored under its key. To save a commit, it first tries to store the
      * signature's nonce in the refund's transaction. If that fails, the nonce is stored on its own.
      */
-    private RefundAnswer accept(RefundOrder order, @Nullable RequestNonce nonce) {
+    private RefundResponse accept(RefundOrder order, @Nullable RequestNonce nonce) {
         var parsed = RefundOrders.parse(order);
         AcceptAnswer.Accepted withNonce =
                 nonce != null && order.payment() == null && parsed instanceof RefundOrders.Parsed fine
@@ -154,14 +154,14 @@ class RefundsController {
                                         sql -> SeenNonces.insert(sql, nonce.client(), nonce.path(), nonce.value()))
                         : null;
         if (nonce != null && withNonce == null) {
-            nonce.take();
+            nonce.recordOrRefuse();
         }
         RefundRequest request = switch (parsed) {
             case RefundOrders.Parsed fine -> fine.request();
             case RefundOrders.Refused wrong -> throw OrderProblem.of(wrong.code(), wrong.message());
         };
         return switch (withNonce == null ? requests.accept(request, null) : withNonce) {
-            case AcceptAnswer.Accepted accepted -> RefundAnswer.accepted(request, accepted);
+            case AcceptAnswer.Accepted accepted -> RefundResponse.accepted(request, accepted);
             case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
             case AcceptAnswer.Refused refused -> throw OrderProblem.of(refused.code(), refused.message());
             case AcceptAnswer.Conflict conflict ->
@@ -172,18 +172,18 @@ class RefundsController {
     /** Shows a refund, and the place of one that is queued. */
     @GetMapping("/{operationKey}")
     @Operation(operationId = "getRefund", summary = "Get a refund")
-    RefundAnswer show(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
+    RefundResponse show(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundKey key = key(client, operationKey);
-        RefundQueries.Ordered found = orNotFound(refunds.find(key), operationKey);
-        return RefundAnswer.of(found, false, places.of(found.refund()));
+        RefundQueries.RefundWithExtras found = orNotFound(refunds.find(key), operationKey);
+        return RefundResponse.of(found, false, places.find(found.refund()));
     }
 
     /** Shows a refund's changes of state, its calls to the provider, and the evidence. */
     @GetMapping("/{operationKey}/history")
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
-    HistoryAnswer history(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
+    HistoryResponse history(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundDetails details = refunds.details(key(client, operationKey));
-        return HistoryAnswer.of(orNotFound(details, operationKey));
+        return HistoryResponse.of(orNotFound(details, operationKey));
     }
 
     /**
@@ -198,11 +198,11 @@ class RefundsController {
     /** Lists refunds, the newest first. */
     @GetMapping
     @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
-    PageAnswer list(@RequestAttribute(CLIENT) String client, @ParameterObject ListParameters query) {
+    RefundPage list(@RequestAttribute(CLIENT) String client, @ParameterObject ListParameters query) {
         RefundSearch.Page found = search.page(query.filter(client), query.after(), query.size());
-        return new PageAnswer(
+        return new RefundPage(
                 found.items().stream()
-                        .map(refund -> RefundAnswer.of(refund, false))
+                        .map(refund -> RefundResponse.of(refund, false))
                         .toList(),
                 found.next() == null ? null : found.next().text());
     }
@@ -213,7 +213,7 @@ class RefundsController {
      */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")
-    RefundAnswer cancel(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
+    RefundResponse cancel(@RequestAttribute(CLIENT) String client, @PathVariable String operationKey) {
         RefundKey key = key(client, operationKey);
         return switch (cancellations.cancel(key)) {
             case CancelAnswer.Cancelled cancelled -> answer(key, false);
@@ -235,9 +235,9 @@ class RefundsController {
         };
     }
 
-    private RefundAnswer answer(RefundKey key, boolean replayed) {
-        RefundQueries.Ordered refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
-        return RefundAnswer.of(refund, replayed);
+    private RefundResponse answer(RefundKey key, boolean replayed) {
+        RefundQueries.RefundWithExtras refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        return RefundResponse.of(refund, replayed);
     }
 
     private static RefundKey key(String scope, String operationKey) {
@@ -265,7 +265,7 @@ class RefundsController {
      * @param nextCursor The {@code cursor} of the next page. The last page has none. With the filter {@code provider},
      *     a page may be short or empty and still have one.
      */
-    record PageAnswer(List<RefundAnswer> items, @Nullable String nextCursor) {}
+    record RefundPage(List<RefundResponse> items, @Nullable String nextCursor) {}
 
     /**
      * The raw query parameters of the refund list.

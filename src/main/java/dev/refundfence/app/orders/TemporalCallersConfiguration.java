@@ -19,17 +19,17 @@ class TemporalCallersConfiguration {
     @Bean
     StatusActivityImpl statusActivity(OrderVerifier verifier, RefundQueries refunds, JsonMapper json) {
         return new StatusActivityImpl(verifier, (key, withText) -> {
-            RefundQueries.Ordered found = refunds.find(key);
+            RefundQueries.RefundWithExtras found = refunds.find(key);
             if (found == null) {
                 return "";
             }
             var shown = withText
                     ? found
-                    : new RefundQueries.Ordered(
+                    : new RefundQueries.RefundWithExtras(
                             found.refund(),
                             new RefundRequest.Extras(
                                     null, Map.of(), found.extras().bulk()));
-            return json.writeValueAsString(RefundAnswer.of(shown, false));
+            return json.writeValueAsString(RefundResponse.of(shown, false));
         });
     }
 

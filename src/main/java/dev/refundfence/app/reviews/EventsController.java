@@ -48,10 +48,10 @@ class EventsController {
             @RequestParam(defaultValue = "dead") String state,
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
-        int pageSize = OperatorPage.limit(limit);
+        int pageSize = OperatorPage.parseLimit(limit);
         List<UndeliveredEvent> items = switch (state) {
-            case "dead" -> events.dead(OperatorPage.mark(cursor), pageSize);
-            case "waiting" -> events.waiting(OperatorPage.mark(cursor), pageSize);
+            case "dead" -> events.dead(OperatorPage.parseCursor(cursor), pageSize);
+            case "waiting" -> events.waiting(OperatorPage.parseCursor(cursor), pageSize);
             default -> throw OperatorPage.invalid("state must be dead or waiting");
         };
         return OperatorPage.of(items, pageSize, last -> cursorOf(last).text());
@@ -61,7 +61,7 @@ class EventsController {
     @PostMapping("/redrive")
     Redriven redriveEvents(@RequestBody(required = true) RedriveBody body, Principal operator) {
         List<String> wanted = body.events();
-        int redriven = events.redrive(wanted, operator.getName(), ResolutionBody.text("reason", body.reason()));
+        int redriven = events.redrive(wanted, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
         LOG.info("{} of {} events were redriven", redriven, wanted.size());
         return new Redriven(redriven, wanted.size() - redriven);
     }

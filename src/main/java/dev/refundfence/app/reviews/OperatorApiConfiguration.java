@@ -1,8 +1,8 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.limits.Bulkhead;
-import dev.refundfence.app.operator.CallerLimits;
-import dev.refundfence.app.operator.Logins;
+import dev.refundfence.app.operator.CallerAccessInterceptor;
+import dev.refundfence.app.operator.PasswordAuthenticator;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.ReviewService;
@@ -56,18 +56,18 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(new StrictQuery()).addPathPatterns("/operator/**");
-        registry.addInterceptor(new CallerLimits()).addPathPatterns("/operator/**", "/desk/**");
+        registry.addInterceptor(new CallerAccessInterceptor()).addPathPatterns("/operator/**", "/desk/**");
     }
 
     @Bean
     ReviewService reviewService(Resolutions resolutions) {
-        return new ReviewService(resolutions, Resolutions.Manner.SINGLY);
+        return new ReviewService(resolutions, Resolutions.DecisionMode.SINGLE);
     }
 
     /** Spring Security checks every operator's password through this bean, for the desk too. */
     @Bean
-    Logins logins(RefundsProperties properties) {
-        return new Logins(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
+    PasswordAuthenticator logins(RefundsProperties properties) {
+        return new PasswordAuthenticator(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
     }
 
     @Bean
@@ -80,18 +80,18 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             HttpSecurity http, RefundsProperties properties, Bulkhead bulkhead, SingleSignOn sso) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
-            http.addFilterBefore(filter(RequestRules::encrypted), LogoutFilter.class);
+            http.addFilterBefore(filter(RequestSecurityChecks::checkTls), LogoutFilter.class);
         }
         return http.securityMatcher("/operator/v1/**")
-                // CSRF tokens need a session. The two RequestRules filters below protect against CSRF instead.
+                // CSRF tokens need a session. The two RequestSecurityChecks filters below protect against CSRF instead.
                 .csrf(CsrfConfigurer::disable)
-                .addFilterBefore(filter(RequestRules::sameOrigin), LogoutFilter.class)
+                .addFilterBefore(filter(RequestSecurityChecks::checkSameOrigin), LogoutFilter.class)
                 .addFilterAfter(OperatorApiConfiguration::writeProblemResponses, LogoutFilter.class)
                 .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
                                 .jwtAuthenticationConverter(
                                         token -> sso.login(token).toAuthentication())))
-                .addFilterAfter(filter(RequestRules::changesAreNoForms), AuthorizationFilter.class)
+                .addFilterAfter(filter(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
                 .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
@@ -124,12 +124,12 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .hasAnyAuthority("viewer", "reviewer", "approver")
                         .anyRequest()
                         .denyAll())
-                .httpBasic(basic -> basic.authenticationDetailsSource(RequestRules::sender)
+                .httpBasic(basic -> basic.authenticationDetailsSource(RequestSecurityChecks::remoteIp)
                         .authenticationEntryPoint(OperatorApiConfiguration::refuseLogin))
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .accessDeniedHandler((request, response, refused) -> write(
                                 response,
-                                OperatorProblem.ROLE_MISSING.with("your account lacks the role for this, one of "
+                                OperatorProblem.ROLE_MISSING.toProblem("your account lacks the role for this, one of "
                                         + List.of("viewer", "reviewer", "approver")))))
                 .build();
     }
@@ -149,7 +149,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         } catch (DatabaseFailedException | CommitUnknownException e) {
             write(
                     response,
-                    RequestProblem.DATABASE_UNAVAILABLE.with(
+                    RequestProblem.DATABASE_UNAVAILABLE.toProblem(
                             "nothing was done, because the token's roles could not be checked; send the same request again"));
         }
     }
@@ -157,17 +157,17 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     private static void refuseLogin(
             HttpServletRequest request, HttpServletResponse response, AuthenticationException refused)
             throws IOException {
-        if (refused instanceof Logins.TooManyException) {
-            response.setHeader(HttpHeaders.RETRY_AFTER, "" + Logins.RETRY_AFTER.toSeconds());
+        if (refused instanceof PasswordAuthenticator.TooManyLoginsException) {
+            response.setHeader(HttpHeaders.RETRY_AFTER, "" + PasswordAuthenticator.RETRY_AFTER.toSeconds());
             write(
                     response,
-                    OperatorProblem.TOO_MANY_LOGINS.with(
+                    OperatorProblem.TOO_MANY_LOGINS.toProblem(
                             "too many logins failed or are waiting; try again after Retry-After seconds"));
         } else {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
             write(
                     response,
-                    OperatorProblem.CREDENTIALS_INVALID.with(
+                    OperatorProblem.CREDENTIALS_INVALID.toProblem(
                             "give an operator's name and password, or a token of the single sign-on"));
         }
     }

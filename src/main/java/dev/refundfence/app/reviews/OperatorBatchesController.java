@@ -1,6 +1,6 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.app.batch.BatchAnswer;
+import dev.refundfence.app.batch.BatchResponse;
 import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.batch.Batches.Actor;
@@ -55,7 +55,7 @@ class OperatorBatchesController {
     @RequestBody(required = true, content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
     @ApiResponse(responseCode = "200", description = "Already uploaded")
     @ApiResponse(responseCode = "201", description = "Uploaded")
-    ResponseEntity<BatchAnswer> uploadBatch(
+    ResponseEntity<BatchResponse> uploadBatch(
             @RequestParam(defaultValue = "") String scope,
             @RequestParam(required = false) @Nullable String name,
             HttpServletRequest request,
@@ -72,7 +72,7 @@ class OperatorBatchesController {
      * @param cursor The {@code next_cursor} of the page before.
      */
     @GetMapping
-    BatchAnswer.BatchPage listBatches(
+    BatchResponse.BatchPage listBatches(
             @RequestParam(required = false) @Nullable String limit,
             @RequestParam(required = false) @Nullable String cursor,
             Principal operator) {
@@ -81,7 +81,7 @@ class OperatorBatchesController {
 
     /** Shows a batch with its preview and its progress. */
     @GetMapping("/{id}")
-    BatchAnswer getBatch(@PathVariable String id, Principal operator) {
+    BatchResponse getBatch(@PathVariable String id, Principal operator) {
         return api.show(actor(operator), id);
     }
 
@@ -93,7 +93,7 @@ class OperatorBatchesController {
      * @param cursor The {@code next_cursor} of the page before.
      */
     @GetMapping("/{id}/lines")
-    BatchAnswer.LinePage listBatchLines(
+    BatchResponse.LinePage listBatchLines(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String verdict,
             @RequestParam(required = false) @Nullable String limit,
@@ -104,25 +104,25 @@ class OperatorBatchesController {
 
     /** Approves a checked batch, which starts it. Its uploader cannot do so. */
     @PostMapping("/{id}/start")
-    BatchAnswer startBatch(@PathVariable String id, @RequestBody(required = true) StartBody body, Principal operator) {
+    BatchResponse startBatch(@PathVariable String id, @RequestBody(required = true) StartBody body, Principal operator) {
         return api.start(actor(operator), id, body.digest());
     }
 
     /** Stops every send that has not begun. The batch's caller cannot end this pause. */
     @PostMapping("/{id}/pause")
-    BatchAnswer pauseBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
+    BatchResponse pauseBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
         return api.pause(actor(operator), id, body.reason());
     }
 
     /** Ends a pause. */
     @PostMapping("/{id}/resume")
-    BatchAnswer resumeBatch(@PathVariable String id, Principal operator) {
+    BatchResponse resumeBatch(@PathVariable String id, Principal operator) {
         return api.resume(actor(operator), id);
     }
 
     /** Cancels every line whose send has not begun. Before the approval, this rejects the batch. */
     @PostMapping("/{id}/cancel")
-    BatchAnswer cancelBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
+    BatchResponse cancelBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
         return api.cancel(actor(operator), id, body.reason());
     }
 

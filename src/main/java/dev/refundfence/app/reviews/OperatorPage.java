@@ -20,15 +20,15 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
         return new OperatorPage<>(items, items.size() < limit ? null : cursor.apply(items.getLast()));
     }
 
-    static int limit(String text) {
-        long limit = number("limit", text);
-        if (limit < 1 || limit > Reviews.LONGEST_PAGE) {
-            throw invalid("limit must be 1 to " + Reviews.LONGEST_PAGE);
+    static int parseLimit(String text) {
+        long limit = parseNumber("limit", text);
+        if (limit < 1 || limit > Reviews.MAX_PAGE_SIZE) {
+            throw invalid("limit must be 1 to " + Reviews.MAX_PAGE_SIZE);
         }
         return (int) limit;
     }
 
-    static long number(String name, String text) {
+    static long parseNumber(String name, String text) {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException unreadable) {
@@ -37,7 +37,7 @@ record OperatorPage<T>(List<T> items, @Nullable String nextCursor) {
     }
 
     /** Parses the {@code cursor} parameter; null for the first page. */
-    static @Nullable PageCursor mark(@Nullable String cursor) {
+    static @Nullable PageCursor parseCursor(@Nullable String cursor) {
         try {
             return cursor == null ? null : PageCursor.parse(cursor);
         } catch (IllegalArgumentException unreadable) {

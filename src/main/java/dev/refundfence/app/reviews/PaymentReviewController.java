@@ -47,10 +47,10 @@ class PaymentReviewController {
     }
 
     /** {@code resolutions}: the decisions about the payment itself rather than one of its refunds, the oldest first. */
-    record PaymentAnswer(
+    record PaymentResponse(
             Balance payment,
-            List<RefundDetails.Resolved> resolutions,
-            @JsonUnwrapped StandingAnswer standing) {}
+            List<RefundDetails.ResolutionRow> resolutions,
+            @JsonUnwrapped ReviewStateAnswer standing) {}
 
     /** Amounts are in minor units. */
     record Balance(
@@ -72,9 +72,9 @@ class PaymentReviewController {
             return new Balance(
                     payment.scope().value(),
                     payment.paymentId(),
-                    payment.at().provider(),
-                    payment.at().account(),
-                    payment.at().providerPaymentId(),
+                    payment.providerRef().provider(),
+                    payment.providerRef().account(),
+                    payment.providerRef().providerPaymentId(),
                     payment.captured().currency(),
                     payment.captured().minor(),
                     stored.reservedMinor(),
@@ -87,12 +87,12 @@ class PaymentReviewController {
 
     /** Shows a payment with its balance, and the resolutions about the payment itself. */
     @GetMapping
-    PaymentAnswer getPayment(@PathVariable String scope, @PathVariable String paymentId) {
+    PaymentResponse getPayment(@PathVariable String scope, @PathVariable String paymentId) {
         // Read the version first, so that it is never newer than the details that are shown with it.
-        StandingAnswer standing = StandingAnswer.of(service.standing(subject(scope, paymentId)));
+        ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(subject(scope, paymentId)));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(scope, paymentId), "payments are never deleted");
-        return new PaymentAnswer(Balance.of(details.stored()), details.resolutions(), standing);
+        return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), standing);
     }
 
     /** Proposes a resolution about a payment's money. */
@@ -127,7 +127,7 @@ class PaymentReviewController {
             @PathVariable String paymentId,
             @RequestBody(required = true) ErasureBody body,
             Principal operator) {
-        String reason = ResolutionBody.text("reason", body.reason());
+        String reason = ResolutionBody.requireText("reason", body.reason());
         Subject.OfPayment payment = subject(scope, paymentId);
         return switch (content.erase(payment.scope().value(), payment.paymentId(), operator.getName(), reason)) {
             case Answer.Erased(int rows) -> new Erasure(rows);

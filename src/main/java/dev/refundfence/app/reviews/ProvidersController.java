@@ -6,7 +6,7 @@ import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.store.operations.DatabaseWatch.RestoreQuestion;
+import dev.refundfence.store.operations.FailoverMonitor.RestoreQuestion;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.time.Instant;
@@ -51,7 +51,7 @@ class ProvidersController {
     /** Shows whether sends to a provider are paused, and its rate limit. */
     @GetMapping
     ControlsResponse getProviderControls(@PathVariable String provider) {
-        return response(service.known(provider));
+        return response(service.requireKnown(provider));
     }
 
     /**

@@ -32,7 +32,7 @@ class RefundRequestsController {
      * @param currency The payment's currency.
      * @param reason Optional. A text for the approver.
      */
-    record AskBody(
+    record OperatorRefundBody(
             boolean dryRun,
             String scope,
             String operationKey,
@@ -45,8 +45,8 @@ class RefundRequestsController {
      * Asks for a refund in a caller's name, as a proposal of {@code send} that another operator must approve. For many refunds, upload a batch.
      */
     @PostMapping("/refunds")
-    RefundRequestService.LineResult requestRefund(@RequestBody(required = true) AskBody body, Principal operator) {
-        var line = new RefundRequestService.Line(
+    RefundRequestService.RequestResult requestRefund(@RequestBody(required = true) OperatorRefundBody body, Principal operator) {
+        var line = new RefundRequestService.OperatorRefund(
                 body.scope(),
                 body.operationKey(),
                 body.paymentId(),

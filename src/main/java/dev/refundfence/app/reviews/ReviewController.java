@@ -60,9 +60,9 @@ class ReviewController {
 
     record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
 
-    record RefundAnswer(
+    record RefundResponse(
             @JsonUnwrapped RefundDetails details,
-            @JsonUnwrapped StandingAnswer standing) {}
+            @JsonUnwrapped ReviewStateAnswer standing) {}
 
     record Dismissed(int dismissed) {}
 
@@ -80,8 +80,8 @@ class ReviewController {
             @RequestParam @Nullable String provider,
             @RequestParam(defaultValue = "50") String limit,
             @RequestParam @Nullable String cursor) {
-        int pageSize = OperatorPage.limit(limit);
-        PageCursor after = OperatorPage.mark(cursor);
+        int pageSize = OperatorPage.parseLimit(limit);
+        PageCursor after = OperatorPage.parseCursor(cursor);
         // The list is read again after the versions, so that a version is not newer than what is shown with it.
         Map<Subject, String> versions = new HashMap<>();
         work.decidable(reason, provider, after, pageSize)
@@ -102,12 +102,12 @@ class ReviewController {
 
     /** Shows everything about a refund. A provider's payload is cut after 4,000 characters. */
     @GetMapping("/refunds/{scope}/{operationKey}")
-    RefundAnswer getRefund(@PathVariable String scope, @PathVariable String operationKey) {
+    RefundResponse getRefund(@PathVariable String scope, @PathVariable String operationKey) {
         RefundKey key = key(scope, operationKey);
         // Read the version first, so that it is never newer than the details that are shown with it.
-        StandingAnswer standing = StandingAnswer.of(service.standing(new Subject.OfRefund(key)));
+        ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
-        return new RefundAnswer(details, standing);
+        return new RefundResponse(details, standing);
     }
 
     /**
@@ -120,8 +120,8 @@ class ReviewController {
     @GetMapping("/orphans")
     OperatorPage<Orphan> listOrphans(
             @RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
-        int pageSize = OperatorPage.limit(limit);
-        Orphans.Page page = reviews.orphans(OperatorPage.number("cursor", cursor), pageSize);
+        int pageSize = OperatorPage.parseLimit(limit);
+        Orphans.Page page = reviews.orphans(OperatorPage.parseNumber("cursor", cursor), pageSize);
         return new OperatorPage<>(
                 page.items(), page.next() == null ? null : page.next().toString());
     }
@@ -138,10 +138,10 @@ class ReviewController {
     @PostMapping("/orphans/dismiss")
     Dismissed dismissOrphans(@RequestBody(required = true) DismissBody body, Principal operator) {
         List<Long> ids = body.ids().stream().filter(Objects::nonNull).toList();
-        if (ids.isEmpty() || ids.size() > Reviews.LONGEST_PAGE) {
-            throw StrictJson.invalid("ids must be 1 to " + Reviews.LONGEST_PAGE + " ids of orphans");
+        if (ids.isEmpty() || ids.size() > Reviews.MAX_PAGE_SIZE) {
+            throw StrictJson.invalid("ids must be 1 to " + Reviews.MAX_PAGE_SIZE + " ids of orphans");
         }
-        int dismissed = reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.text("reason", body.reason()));
+        int dismissed = reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
         LOG.info("{} orphans were dismissed", dismissed);
         return new Dismissed(dismissed);
     }
@@ -170,7 +170,7 @@ class ReviewController {
     @PostMapping("/resolutions/{id}/approve")
     ReviewService.Outcome approveProposal(
             @PathVariable String id, @RequestBody(required = true) ApprovalBody body, Principal operator) {
-        return service.approve(OperatorPage.number("id", id), body.effect(), operator.getName());
+        return service.approve(OperatorPage.parseNumber("id", id), body.effect(), operator.getName());
     }
 
     /**
@@ -184,7 +184,7 @@ class ReviewController {
     @PostMapping("/resolutions/{id}/reject")
     ReviewService.Outcome rejectProposal(
             @PathVariable String id, @RequestBody(required = true) RejectionBody body, Principal operator) {
-        return service.reject(OperatorPage.number("id", id), body.reason(), operator.getName());
+        return service.reject(OperatorPage.parseNumber("id", id), body.reason(), operator.getName());
     }
 
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */

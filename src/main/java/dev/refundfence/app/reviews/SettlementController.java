@@ -66,7 +66,7 @@ class SettlementController {
             throws IOException {
         RequestReader.requireCsv(request);
         var label =
-                new Settlements.Label(name, force, refunds == null ? null : OperatorPage.number("refunds", refunds));
+                new Settlements.UploadOptions(name, force, refunds == null ? null : OperatorPage.parseNumber("refunds", refunds));
         SettlementFile file = settlements.bring(provider, request.getInputStream(), label, operator.getName());
         return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
                 .body(file);
@@ -78,7 +78,7 @@ class SettlementController {
      */
     @GetMapping("/{id}")
     SettlementFile getSettlementFile(@PathVariable String id) {
-        return settlements.file(OperatorPage.number("id", id));
+        return settlements.file(OperatorPage.parseNumber("id", id));
     }
 
     /**
@@ -89,7 +89,7 @@ class SettlementController {
      */
     @GetMapping("/{id}/statement")
     Statement getStatement(@PathVariable String id, @RequestParam(required = false) @Nullable String since) {
-        return settlements.statement(OperatorPage.number("id", id), since);
+        return settlements.statement(OperatorPage.parseNumber("id", id), since);
     }
 
     /** Closes an open difference with the operator's explanation. It changes no amount. */
@@ -97,7 +97,7 @@ class SettlementController {
     Explained explainDifference(
             @PathVariable String id, @RequestBody(required = true) ExplanationBody body, Principal operator) {
         settlements.explain(
-                OperatorPage.number("id", id),
+                OperatorPage.parseNumber("id", id),
                 body.providerRefundId(),
                 body.digest(),
                 body.reason(),

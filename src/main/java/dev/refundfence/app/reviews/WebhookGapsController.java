@@ -55,8 +55,8 @@ class WebhookGapsController {
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> acceptWebhookGap(
             @PathVariable String provider, @RequestBody(required = true) AcceptBody body, Principal operator) {
-        var grounds = new Proposal.Grounds(
-                ResolutionBody.text("evidence", body.evidence()), ResolutionBody.text("reason", body.reason()));
+        var grounds = new Proposal.Justification(
+                ResolutionBody.requireText("evidence", body.evidence()), ResolutionBody.requireText("reason", body.reason()));
         ReviewService.Outcome outcome =
                 ReviewService.outcome(gaps.propose(provider, body.version(), grounds, operator.getName()));
         return Created.at("/operator/v1/webhook-gaps").body(outcome);

@@ -4,7 +4,7 @@ import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -58,11 +58,11 @@ record ContractSettings(
     private static final Pattern WINDOW = Pattern.compile("(\\d\\d:\\d\\d)-(\\d\\d:\\d\\d) (\\S+)");
 
     /** Applies the overrides. An invalid value throws an {@link IllegalArgumentException} that names its key. */
-    ProviderContract on(ProviderContract contract) {
+    ProviderContract applyTo(ProviderContract contract) {
         KeyPromise key = contract.key();
         LookupPromise lookup = contract.lookup();
         TimeLimits timeLimits = contract.timeLimits();
-        Terms terms = contract.terms();
+        Capabilities terms = contract.capabilities();
         return contract.with(new KeyPromise(key.alphabet(), key.length(), orDefault(keyLife, key.life()), key.resend()))
                 .with(new LookupPromise(
                         lookup.ways(),
@@ -76,9 +76,9 @@ record ContractSettings(
                         orDefault(pollingWithWebhooks, polling == null ? timeLimits.pollingWithWebhooks() : List.of()),
                         orDefault(pendingFor, timeLimits.pendingFor()),
                         orDefault(unknownFor, timeLimits.unknownFor())))
-                .with(new Terms(
+                .with(new Capabilities(
                         orDefault(webhookIsProof, terms.webhookIsProof()),
-                        terms.partial(),
+                        terms.partialRefunds(),
                         terms.exponents(),
                         terms.readsPayment()))
                 .with(new AccountTerms(
@@ -87,7 +87,7 @@ record ContractSettings(
                         noSends == null ? contract.account().noSends() : window(noSends)));
     }
 
-    private static AccountTerms.@Nullable Window window(String text) {
+    private static AccountTerms.@Nullable DailyWindow window(String text) {
         if (text.equals("none")) {
             return null;
         }
@@ -97,7 +97,7 @@ record ContractSettings(
             throw new IllegalArgumentException(error);
         }
         try {
-            return new AccountTerms.Window(
+            return new AccountTerms.DailyWindow(
                     LocalTime.parse(parts.group(1)), LocalTime.parse(parts.group(2)), ZoneId.of(parts.group(3)));
         } catch (DateTimeException impossible) {
             throw new IllegalArgumentException(error, impossible);

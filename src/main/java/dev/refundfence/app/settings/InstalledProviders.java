@@ -44,11 +44,11 @@ public final class InstalledProviders {
 
     /** Whether files of that format show that their end is missing; false if it is not installed here. */
     public static boolean marksItsEnd(String format) {
-        return FORMATS.containsKey(format) && FORMATS.get(format).marksItsEnd();
+        return FORMATS.containsKey(format) && FORMATS.get(format).hasEndMarker();
     }
 
     /** The validation errors that loading the plugin jars has found. */
-    static List<String> faults() {
+    static List<String> loadErrors() {
         return List.copyOf(ERRORS);
     }
 

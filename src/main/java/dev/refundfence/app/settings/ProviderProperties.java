@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 
 /**
- * The settings under {@code refunds.providers.<name>}. Immutable. Call the other methods only if {@link #faults} finds
+ * The settings under {@code refunds.providers.<name>}. Immutable. Call the other methods only if {@link #validate} finds
  * no error.
  *
  * @param type One of the types in the next table, or one that you have added. The default is the provider's name.
@@ -55,7 +55,7 @@ public record ProviderProperties(
         @DefaultValue ContractSettings contract,
         @Name("") @DefaultValue Map<String, String> values) {
 
-    ProviderProperties named(String name) {
+    ProviderProperties withDefaultType(String name) {
         return new ProviderProperties(
                 type.isEmpty() ? name : type,
                 enabled,
@@ -80,16 +80,16 @@ public record ProviderProperties(
      * {@link IllegalArgumentException} whose message begins with the key.
      */
     public ProviderSettings settings() {
-        URI address = baseUrl == null ? installedType().address() : baseUrl;
+        URI address = baseUrl == null ? installedType().defaultBaseUrl() : baseUrl;
         if (address == null) {
             throw new IllegalArgumentException("base-url is not set: give the provider's API address");
         }
         ProviderContract usual = installedType().contract();
-        var wire = new ProviderContract.Wire(
-                Objects.requireNonNullElse(connectTimeout, usual.wire().connect()),
-                Objects.requireNonNullElse(readTimeout, usual.wire().read()),
-                Objects.requireNonNullElse(callsPerSecond, usual.wire().callsPerSecond()));
-        ProviderContract agreed = contract.on(usual.with(wire));
+        var wire = new ProviderContract.HttpLimits(
+                Objects.requireNonNullElse(connectTimeout, usual.httpLimits().connectTimeout()),
+                Objects.requireNonNullElse(readTimeout, usual.httpLimits().readTimeout()),
+                Objects.requireNonNullElse(callsPerSecond, usual.httpLimits().callsPerSecond()));
+        ProviderContract agreed = contract.applyTo(usual.with(wire));
         if (webhookSecrets.isEmpty()) {
             agreed = agreed.with(agreed.timeLimits().withWebhooks(List.of()));
         }
@@ -97,14 +97,14 @@ public record ProviderProperties(
     }
 
     /** The format of the provider's own settlement files; our plain format if it has none. */
-    public ReportFormat report() {
+    public ReportFormat reportFormat() {
         Map<String, ReportFormat> formats = InstalledProviders.formats();
         return Objects.requireNonNull(formats.getOrDefault(
                 settlementFormat == null ? type : settlementFormat, formats.get(PlainReport.NAME)));
     }
 
     /** The validation errors. Each begins with a key relative to {@code refunds.providers.<name>}. */
-    List<String> faults() {
+    List<String> validate() {
         if (!InstalledProviders.types().containsKey(type)) {
             return List.of("type must be one of " + InstalledProviders.types().keySet()
                     + ", or the jar that brings it must be in the folder REFUNDS_PLUGINS");
@@ -119,11 +119,11 @@ public record ProviderProperties(
         }
         try {
             ProviderSettings settings = settings();
-            errors.addAll(installedType().faults(settings));
-            errors.addAll(RefundLabels.faults(installedType(), settings));
+            errors.addAll(installedType().validate(settings));
+            errors.addAll(RefundLabels.validate(installedType(), settings));
             if (!webhookSecrets.isEmpty()) {
                 SettingsValidator.checkParses(
-                        errors, "webhook-secrets", () -> installedType().webhooks(settings));
+                        errors, "webhook-secrets", () -> installedType().webhookReader(settings));
             }
         } catch (IllegalArgumentException impossible) {
             errors.add(String.valueOf(impossible.getMessage()));

@@ -22,7 +22,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The settings under {@code refunds.*}. Immutable; {@link #faults} validates them.
+ * The settings under {@code refunds.*}. Immutable; {@link #validate} validates them.
  *
  * @param lease How long a claim holds a refund before another worker may take it over. It is longer for a provider
  *     whose time-outs need that: its longest look-up, or its read and its send, plus 5s.
@@ -84,7 +84,7 @@ public record RefundsProperties(
     /** Defaults each provider's {@code type} to its name. */
     public RefundsProperties {
         providers = new LinkedHashMap<>(providers);
-        providers.replaceAll((name, provider) -> provider.named(name));
+        providers.replaceAll((name, provider) -> provider.withDefaultType(name));
     }
 
     /**
@@ -159,11 +159,11 @@ public record RefundsProperties(
         }
 
         /** The URL for messages and logs, without the user and parameters, which may contain a password. */
-        public String where() {
-            return where(url);
+        public String redactedUrl() {
+            return redactedUrl(url);
         }
 
-        public static String where(@Nullable String url) {
+        public static String redactedUrl(@Nullable String url) {
             return String.valueOf(url)
                     .replaceFirst("\\?.*", "")
                     .replaceFirst("//[^/]*@", "//")
@@ -172,7 +172,7 @@ public record RefundsProperties(
 
         @Override
         public String toString() {
-            return "Db[url=" + where() + ", user=" + user + "]";
+            return "Db[url=" + redactedUrl() + ", user=" + user + "]";
         }
     }
 
@@ -204,7 +204,7 @@ public record RefundsProperties(
                             String>
                     bearerKeyHashes,
 
-            @DefaultValue Hook events) {
+            @DefaultValue EventReceiver events) {
 
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public Client {
@@ -343,7 +343,7 @@ public record RefundsProperties(
      * @param secret Required with an address. It signs the events: {@code whsec_} and the base64 of 24 to 64 random
      *     bytes.
      */
-    public record Hook(
+    public record EventReceiver(
             @DefaultValue("") String url, @DefaultValue("") String secret) {
 
         /** An empty environment variable counts as not set. */
@@ -353,13 +353,13 @@ public record RefundsProperties(
 
         /** The receiver; empty if there is none. */
         public Optional<Webhook> receiver() {
-            return isSet() ? Optional.of(Webhook.of(Webhook.address(url), WebhookSecret.of(secret))) : Optional.empty();
+            return isSet() ? Optional.of(Webhook.of(Webhook.address(url), WebhookSecret.decode(secret))) : Optional.empty();
         }
 
         /** Omits the secret and the URL, which may contain one. */
         @Override
         public String toString() {
-            return isSet() ? "Hook[set]" : "Hook[not set]";
+            return isSet() ? "EventReceiver[set]" : "EventReceiver[not set]";
         }
     }
 
@@ -371,7 +371,7 @@ public record RefundsProperties(
     }
 
     /** Returns every validation error, each with its key and the fix; empty if the settings are valid. */
-    public List<String> faults() {
+    public List<String> validate() {
         return SettingsValidator.validate(this);
     }
 }

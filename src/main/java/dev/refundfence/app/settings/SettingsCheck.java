@@ -25,7 +25,7 @@ public final class SettingsCheck implements BindHandler {
     private SettingsCheck() {}
 
     /** Returns all errors, each with its key and the fix. Values are omitted, because one may be a misplaced secret. */
-    public static List<String> faults(Binder settings) {
+    public static List<String> validate(Binder settings) {
         SettingsCheck check = new SettingsCheck();
         RefundsProperties properties = settings.bindOrCreate("refunds", Bindable.of(RefundsProperties.class), check);
         for (String key : List.of("server.port", "management.server.port")) {
@@ -45,7 +45,7 @@ public final class SettingsCheck implements BindHandler {
                 Files.isDirectory(temporary) && Files.isWritable(temporary),
                 "java.io.tmpdir must be a folder that can be written, and " + temporary
                         + " is not: mount a volume there, or name another with -Djava.io.tmpdir");
-        check.errors.addAll(properties.faults());
+        check.errors.addAll(properties.validate());
         return check.errors;
     }
 
@@ -63,12 +63,12 @@ public final class SettingsCheck implements BindHandler {
                     "no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in"
                             + " docs/providers lists");
         } else if (bound != null) {
-            bound.named(name).faults().forEach(error -> check.errors.add("refunds.providers." + name + "." + error));
+            bound.withDefaultType(name).validate().forEach(error -> check.errors.add("refunds.providers." + name + "." + error));
         }
         if (bound == null || !check.errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", check.errors));
         }
-        return bound.named(name);
+        return bound.withDefaultType(name);
     }
 
     /**

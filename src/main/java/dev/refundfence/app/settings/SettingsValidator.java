@@ -25,7 +25,7 @@ final class SettingsValidator {
     private SettingsValidator() {}
 
     static List<String> validate(RefundsProperties settings) {
-        List<String> errors = new ArrayList<>(InstalledProviders.faults());
+        List<String> errors = new ArrayList<>(InstalledProviders.loadErrors());
         require(errors, RefundsProperties.Db.isUrl(settings.db().url()), RefundsProperties.Db.URL_RULE);
         try (ValidatorFactory validators = Validation.byDefaultProvider()
                 .configure()
@@ -38,7 +38,7 @@ final class SettingsValidator {
         }
         settings.enabledProviders()
                 .forEach((name, provider) ->
-                        provider.faults().forEach(error -> errors.add("refunds.providers." + name + "." + error)));
+                        provider.validate().forEach(error -> errors.add("refunds.providers." + name + "." + error)));
         Set<String> names = new HashSet<>();
         settings.operators()
                 .forEach(operator -> require(
@@ -51,7 +51,7 @@ final class SettingsValidator {
                         || (settings.operators().isEmpty() && !settings.sso().isOn()),
                 "refunds.desk.session-key (REFUNDS_DESK_SESSION_KEY) must be a random secret of at least 32 characters,"
                         + " the same on all instances (openssl rand -hex 32)");
-        errors.addAll(settings.sso().faults());
+        errors.addAll(settings.sso().validate());
         require(
                 errors,
                 !settings.sso().isOn()
@@ -68,10 +68,10 @@ final class SettingsValidator {
                     errors,
                     client.bearerKeyHashes().stream().allMatch(keys::add),
                     "refunds.clients." + scope + ".bearer-key-hashes has a key that is already in use");
-            RefundsProperties.Hook hook = client.events();
+            RefundsProperties.EventReceiver hook = client.events();
             if (hook.isSet()) {
                 checkParses(errors, "refunds.clients." + scope + ".events.url", () -> Webhook.address(hook.url()));
-                checkParses(errors, "refunds.clients." + scope + ".events.secret", () -> WebhookSecret.of(hook.secret()));
+                checkParses(errors, "refunds.clients." + scope + ".events.secret", () -> WebhookSecret.decode(hook.secret()));
             }
         });
         checkAmounts(

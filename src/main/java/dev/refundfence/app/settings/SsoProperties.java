@@ -91,7 +91,7 @@ public record SsoProperties(
                 .toList();
     }
 
-    List<String> faults() {
+    List<String> validate() {
         List<String> errors = new ArrayList<>();
         if (!isOn()) {
             SettingsValidator.require(

@@ -36,7 +36,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
      * Searches the causes of {@code failure}; empty if an operator can fix none of them. Spring wraps the cause in one exception per bean,
      * and its own exit status handling does not work here, because the command line catches the exception.
      */
-    public static Optional<StartRefusedException> within(Throwable failure) {
+    public static Optional<StartRefusedException> findIn(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof StartRefusedException refused) {
                 return Optional.of(refused);
@@ -75,7 +75,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
 
         @Override
         public boolean reportException(Throwable failure) {
-            return within(failure).isPresent();
+            return findIn(failure).isPresent();
         }
     }
 }

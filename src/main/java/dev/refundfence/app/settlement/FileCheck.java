@@ -3,7 +3,7 @@ package dev.refundfence.app.settlement;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.csv.CsvFile;
-import dev.refundfence.csv.LineFaults;
+import dev.refundfence.csv.LineErrors;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.report.Report;
 import dev.refundfence.provider.report.ReportFormat;
@@ -36,7 +36,7 @@ final class FileCheck {
     private final LongStream.Builder refundIdHashes = LongStream.builder();
     private long lines;
     private long totalMinor;
-    private long payouts;
+    private long refundCount;
     private final @Nullable String warning;
 
     /** Throws {@link IllegalArgumentException}, with a message for the operator, if the file must be refused. */
@@ -44,13 +44,13 @@ final class FileCheck {
         this.account = account;
         format = account.formatOf(csv);
         report = account.open(csv);
-        LineFaults errors = report.readAll(this::add);
+        LineErrors errors = report.readAll(this::add);
         findRepeats(errors);
         if (errors.count() > 0) {
             throw new IllegalArgumentException(errors.count() + " of " + report.rows() + " lines are wrong:\n  "
-                    + String.join("\n  ", errors.first()));
+                    + String.join("\n  ", errors.firstErrors()));
         }
-        warning = report.doubt();
+        warning = report.warning();
     }
 
     Content content(String sha256, String name, @Nullable String overruled) {
@@ -64,22 +64,22 @@ final class FileCheck {
                 report.from(),
                 report.until(),
                 overruled,
-                report.passedOver());
+                report.skippedRows());
     }
 
     /** How many refunds the file has, not counting returns. */
-    long payouts() {
-        return payouts;
+    long refundCount() {
+        return refundCount;
     }
 
-    /** The first refund lines, at most {@link SettlementFiles#BATCH}. */
+    /** The first refund lines, at most {@link SettlementFiles#CHUNK_SIZE}. */
     List<SettlementLine> sample() {
         return sample;
     }
 
     /** Why the file may be incomplete or of another account; null if there is no sign of that. */
     @Nullable
-    String doubt() {
+    String warning() {
         return warning;
     }
 
@@ -89,16 +89,16 @@ final class FileCheck {
             throw new IllegalArgumentException(
                     "it has more than " + MAX_LINES + " refunds, or their sum is too large; download shorter periods");
         }
-        if (sample.size() < SettlementFiles.BATCH) {
+        if (sample.size() < SettlementFiles.CHUNK_SIZE) {
             sample.add(line);
         }
-        payouts += line.status() == SettlementLine.Status.SUCCEEDED ? 1 : 0;
+        refundCount += line.status() == SettlementLine.Status.SUCCEEDED ? 1 : 0;
         lineNumbers.add(line.line());
         refundIdHashes.add(hash(line.providerRefundId()));
-        entryHashes.add(hash(line.providerRefundId() + " " + line.status() + " " + line.entry()));
+        entryHashes.add(hash(line.providerRefundId() + " " + line.status() + " " + line.bookingId()));
     }
 
-    private void findRepeats(LineFaults errors) {
+    private void findRepeats(LineErrors errors) {
         long[] rows = lineNumbers.build().toArray();
         findRepeats(
                 rows,
@@ -118,7 +118,7 @@ final class FileCheck {
     }
 
     /** Reports each line whose hash occurs more than {@code allowed} times. Sorts, because a map would need ten times the memory. */
-    private static void findRepeats(long[] rows, long[] hashes, int allowed, LineFaults errors, String message) {
+    private static void findRepeats(long[] rows, long[] hashes, int allowed, LineErrors errors, String message) {
         long[] sorted = hashes.clone();
         Arrays.sort(sorted);
         long[] firstRow = new long[sorted.length];

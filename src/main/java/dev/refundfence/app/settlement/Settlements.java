@@ -3,8 +3,8 @@ package dev.refundfence.app.settlement;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.upload.Upload;
-import dev.refundfence.core.Bounded;
+import dev.refundfence.app.upload.UploadedFile;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -72,7 +72,7 @@ public final class Settlements {
         properties
                 .enabledProviders()
                 .forEach((name, provider) -> enabled.add(new SettlementAccount(
-                        name, provider.account(), provider.report(), provider.settlementDelay())));
+                        name, provider.account(), provider.reportFormat(), provider.settlementDelay())));
         this.accounts = List.copyOf(enabled);
         this.files = new SettlementFiles(transactions);
         this.statements = new Statements(transactions);
@@ -89,10 +89,10 @@ public final class Settlements {
      *
      * @param name the file's name, for display
      * @param force whether to accept a file that seems to be cut off or to belong to another account
-     * @param refunds how many refunds the file must have, by the provider's own summary; null to skip that check
+     * @param expectedRefunds how many refunds the file must have, by the provider's own summary; null to skip that check
      */
-    public record Label(
-            String name, boolean force, @Nullable Long refunds) {}
+    public record UploadOptions(
+            String name, boolean force, @Nullable Long expectedRefunds) {}
 
     /**
      * Validates the whole file, then stores and compares it in the background, even if the client disconnects. Idempotent.
@@ -100,9 +100,9 @@ public final class Settlements {
      * @return the file's state after a short wait; poll {@link #file} for its progress
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public SettlementFile bring(String provider, InputStream bytes, Label label, String operator) throws IOException {
+    public SettlementFile bring(String provider, InputStream bytes, UploadOptions label, String operator) throws IOException {
         SettlementAccount account = account(provider);
-        Upload upload = new Upload();
+        UploadedFile upload = new UploadedFile();
         Runnable releaseSlot = () -> {};
         Thread storing = null;
         try {
@@ -110,11 +110,11 @@ public final class Settlements {
             SettlementFile known = files.find(provider, account.account(), sha256);
             boolean needsNoStoring =
                     known != null && (known.state().equals(SettlementFile.DONE) || filesInProgress.contains(known.id()));
-            if (known != null && needsNoStoring && label.refunds() == null) {
+            if (known != null && needsNoStoring && label.expectedRefunds() == null) {
                 return known;
             }
             releaseSlot = acquireUploadSlot(operator);
-            FileCheck check = check(upload, account, label.refunds());
+            FileCheck check = check(upload, account, label.expectedRefunds());
             if (known != null && needsNoStoring) {
                 return known;
             }
@@ -123,7 +123,7 @@ public final class Settlements {
                 throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + warning);
             }
             SettlementFile file =
-                    files.begin(check.content(sha256, Bounded.text(label.name(), MAX_NAME_LENGTH), warning), operator);
+                    files.beginUpload(check.content(sha256, Truncate.text(label.name(), MAX_NAME_LENGTH), warning), operator);
             LOG.info(
                     "Settlement file {} of {} has {} refund lines",
                     file.id(),
@@ -178,7 +178,7 @@ public final class Settlements {
     /** The current statement. {@code since}: a day in UTC or a time with its offset, in ISO 8601; null for the default. */
     public Statement statement(long id, @Nullable String since) {
         SettlementFile file = requireDone(id);
-        return statements.of(file, account(file.content().provider()).delay(), since == null ? null : since(since));
+        return statements.build(file, account(file.content().provider()).delay(), since == null ? null : parseSince(since));
     }
 
     /** Throws unless the text is a valid reason for {@link #explain}. */
@@ -204,8 +204,8 @@ public final class Settlements {
 
     /** Finishes a comparison that a crash has interrupted, so that a stored file takes effect even if nobody uploads it again. */
     @Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
-    public void compareWhatWasLeft() {
-        SettlementFile left = files.leftUncompared();
+    public void resumeInterruptedComparison() {
+        SettlementFile left = files.findInterruptedComparison();
         if (left != null && filesInProgress.add(left.id())) {
             try {
                 files.compare(left);
@@ -215,12 +215,12 @@ public final class Settlements {
         }
     }
 
-    private static FileCheck check(Upload upload, SettlementAccount account, @Nullable Long refunds)
+    private static FileCheck check(UploadedFile upload, SettlementAccount account, @Nullable Long refunds)
             throws IOException {
         try (CsvFile csv = upload.csv()) {
             FileCheck check = new FileCheck(csv, account);
-            if (refunds != null && refunds != check.payouts()) {
-                throw new IllegalArgumentException("it has " + check.payouts() + " refunds, and you expect " + refunds
+            if (refunds != null && refunds != check.refundCount()) {
+                throw new IllegalArgumentException("it has " + check.refundCount() + " refunds, and you expect " + refunds
                         + " (returns do not count). Download it again");
             }
             return check;
@@ -231,16 +231,16 @@ public final class Settlements {
     }
 
     private @Nullable String warning(FileCheck check, SettlementAccount account) {
-        if (check.doubt() == null
+        if (check.warning() == null
                 && check.sample().size() >= MIN_LINES_FOR_ACCOUNT_WARNING
                 && !files.knowsAny(account.provider(), account.account(), check.sample())) {
             return "it seems to be of another account: our records have none of its first "
                     + check.sample().size() + " refunds, and none of their payments";
         }
-        return check.doubt();
+        return check.warning();
     }
 
-    private void store(SettlementFile file, Upload upload, SettlementAccount account, Runnable releaseSlot) {
+    private void store(SettlementFile file, UploadedFile upload, SettlementAccount account, Runnable releaseSlot) {
         filesInProgress.add(file.id());
         try (upload) {
             if (file.state().equals(SettlementFile.STORING)) {
@@ -255,7 +255,7 @@ public final class Settlements {
         }
     }
 
-    private void storeLines(SettlementFile file, Upload upload, SettlementAccount account) throws IOException {
+    private void storeLines(SettlementFile file, UploadedFile upload, SettlementAccount account) throws IOException {
         List<SettlementLine> batch = new ArrayList<>();
         AtomicLong read = new AtomicLong();
         try (CsvFile csv = upload.csv()) {
@@ -263,9 +263,9 @@ public final class Settlements {
                 if (read.incrementAndGet() > file.linesDone()) {
                     batch.add(line);
                 }
-                if (batch.size() == SettlementFiles.BATCH
+                if (batch.size() == SettlementFiles.CHUNK_SIZE
                         || (!batch.isEmpty() && read.get() == file.content().refundLines())) {
-                    files.add(file.id(), read.get() - batch.size(), batch);
+                    files.addLines(file.id(), read.get() - batch.size(), batch);
                     batch.clear();
                 }
             });
@@ -299,7 +299,7 @@ public final class Settlements {
     }
 
     /** Parses the parameter {@code since} of {@link #statement}. */
-    public static Instant since(String text) {
+    public static Instant parseSince(String text) {
         String rule = "since must be a day like 2026-12-24 (UTC), or a time like 2026-12-24T00:00:00+01:00";
         if (!text.matches("2\\d{3}-.*")) {
             throw new ProblemException(RequestProblem.PARAMETER_INVALID, rule);

@@ -1,7 +1,7 @@
 package dev.refundfence.app.settlement;
 
 import dev.refundfence.app.settings.InstalledProviders;
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
 import dev.refundfence.store.settlement.Statement;
 import java.io.PrintWriter;
@@ -46,11 +46,11 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         line("  brought  " + time(file, "brought_at") + " by " + text(file, "brought_by"));
         line("  books    " + time(statement, "since") + " to " + time(statement, "until") + ", as they were at "
                 + time(statement, "made_at"));
-        if (content.hasNonNull("overruled")) {
-            line("  forced   although " + text(content, "overruled"));
+        if (content.hasNonNull("ignored_warning")) {
+            line("  forced   although " + text(content, "ignored_warning"));
         }
-        if (content.hasNonNull("passed_over")) {
-            line("  not read " + text(content, "passed_over")
+        if (content.hasNonNull("skipped_rows")) {
+            line("  not read " + text(content, "skipped_rows")
                     + ": these rows may be refunds or disputes, so look at them in the file");
         }
         if (!InstalledProviders.marksItsEnd(text(content, "format"))) {
@@ -78,7 +78,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
                 row.put(sum, count == 0 ? "-" : amount + " (" + count + ")");
             }
         }
-        Cells.section(out, "Totals (and number of refunds)", rows, String.join(" ", SUMS));
+        TextTables.section(out, "Totals (and number of refunds)", rows, String.join(" ", SUMS));
         if (statement.path("amounts_not_compared").asLong() > 0) {
             line("  The file has " + text(statement, "amounts_not_compared")
                     + " refunds only in the payout's currency, so their"
@@ -118,7 +118,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         line(text(kind, "title") + " [" + text(kind, "name") + "]: " + text(kind, "count") + ", of which "
                 + text(kind, "open") + " open");
         line("  " + text(kind, "advice"));
-        Cells.print(out, rows, "open refund_id line in_file in_books state our_refund");
+        TextTables.print(out, rows, "open refund_id line in_file in_books state our_refund");
         for (JsonNode difference : differences) {
             JsonNode given = difference.path("explanation");
             if (given.isObject()) {
@@ -132,7 +132,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
     }
 
     private void line(String text) {
-        out.println(Cells.clean(text));
+        out.println(TextTables.clean(text));
     }
 
     private static String money(JsonNode money) {

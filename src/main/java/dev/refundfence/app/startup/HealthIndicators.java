@@ -3,7 +3,7 @@ package dev.refundfence.app.startup;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.temporal.TemporalCheck;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import io.grpc.StatusRuntimeException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -72,9 +72,9 @@ final class HealthIndicators {
     static class TemporalHealth implements HealthIndicator {
 
         private final TemporalCheck check;
-        private final DatabaseWatch watch;
+        private final FailoverMonitor watch;
 
-        TemporalHealth(TemporalCheck check, DatabaseWatch watch) {
+        TemporalHealth(TemporalCheck check, FailoverMonitor watch) {
             this.watch = watch;
             this.check = check;
         }

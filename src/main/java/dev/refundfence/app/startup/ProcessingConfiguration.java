@@ -18,7 +18,7 @@ import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.PermitBalances;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.workflow.contract.OrderSigner;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ public class ProcessingConfiguration {
         Map<String, ProviderGateway> gateways = new HashMap<>();
         properties.enabledProviders().forEach((name, provider) -> {
             ProviderGateway gateway =
-                    provider.installedType().open(provider.settings().chargedBy(() -> balances.charge(name)));
+                    provider.installedType().open(provider.settings().withOnRequest(() -> balances.charge(name)));
             gateways.put(name, observer.observe(name, gateway));
         });
         return new Providers(gateways);
@@ -59,14 +59,14 @@ public class ProcessingConfiguration {
             Transactions transactions,
             Providers providers,
             PermitBalances balances,
-            DatabaseWatch database,
+            FailoverMonitor database,
             RefundsProperties properties) {
         List<Admissions.Account> accounts = providers.names().stream()
                 .map(name -> new Admissions.Account(
                         name, providers.get(name).account(), providers.get(name).contract()))
                 .toList();
         return new Admissions(
-                transactions, accounts, balances, properties.admissionTimeout(), () -> database.obstacle() == null);
+                transactions, accounts, balances, properties.admissionTimeout(), () -> database.whyCannotSend() == null);
     }
 
     @Bean

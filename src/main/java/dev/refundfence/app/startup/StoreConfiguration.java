@@ -30,7 +30,7 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.LowBalances;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
@@ -40,13 +40,13 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.PaymentQueries;
-import dev.refundfence.store.query.QueuePlaces;
+import dev.refundfence.store.query.QueuePositions;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.lang.management.ManagementFactory;
@@ -99,7 +99,7 @@ class StoreConfiguration {
 
     @Bean(destroyMethod = "close")
     HikariDataSource dataSource(RefundsProperties properties) {
-        return DatabaseStart.open(properties.db());
+        return DatabaseStartup.open(properties.db());
     }
 
     @Bean
@@ -109,7 +109,7 @@ class StoreConfiguration {
 
     @Bean
     RequestPools requestPools(RefundsProperties properties, Transactions transactions) {
-        return DatabaseStart.openForRequests(properties.db(), transactions);
+        return DatabaseStartup.openForRequests(properties.db(), transactions);
     }
 
     @Bean
@@ -174,21 +174,21 @@ class StoreConfiguration {
     }
 
     @Bean
-    Staff staff(RefundsProperties properties, SingleSignOn sso) {
-        Function<String, Set<Staff.Role>> roles = person -> Stream.concat(
+    OperatorPermissions staff(RefundsProperties properties, SingleSignOn sso) {
+        Function<String, Set<OperatorPermissions.Role>> roles = person -> Stream.concat(
                         properties.operators().stream()
                                 .filter(account -> account.recordedName().equalsIgnoreCase(person))
                                 .flatMap(account -> account.roles().stream()),
                         sso.rolesOf(person).stream())
                 .filter(Set.of("reviewer", "approver")::contains)
-                .map(role -> Staff.Role.valueOf(role.toUpperCase(Locale.ROOT)))
+                .map(role -> OperatorPermissions.Role.valueOf(role.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.toSet());
-        return new Staff(roles, properties.review().fourEyesAbove());
+        return new OperatorPermissions(roles, properties.review().fourEyesAbove());
     }
 
     @Bean
     Resolutions resolutions(
-            Transactions transactions, Providers providers, EvidenceInbox inbox, Staff staff, DailyLimits limits) {
+            Transactions transactions, Providers providers, EvidenceInbox inbox, OperatorPermissions staff, DailyLimits limits) {
         var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         return new Resolutions(transactions, contracts(providers), reader::readBeforePaying, staff, limits);
     }
@@ -199,13 +199,13 @@ class StoreConfiguration {
     }
 
     @Bean
-    QueuePlaces queuePlaces(Transactions transactions, Providers providers) {
-        return new QueuePlaces(transactions, contracts(providers));
+    QueuePositions queuePlaces(Transactions transactions, Providers providers) {
+        return new QueuePositions(transactions, contracts(providers));
     }
 
     @Bean
-    Standstills standstills(Transactions transactions, Providers providers, DatabaseWatch database) {
-        return new Standstills(transactions, accounts(providers), database::obstacle);
+    Standstills standstills(Transactions transactions, Providers providers, FailoverMonitor database) {
+        return new Standstills(transactions, accounts(providers), database::whyCannotSend);
     }
 
     private static Function<String, @Nullable ProviderContract> contracts(Providers providers) {

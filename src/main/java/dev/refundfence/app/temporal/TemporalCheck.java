@@ -57,7 +57,7 @@ public class TemporalCheck {
     }
 
     /** Refuses the start, naming the fix, if the server cannot be used. */
-    void refuseIfUnfit() {
+    void requireUsable() {
         try {
             awaitNamespace(WAIT_AT_START);
         } catch (StatusRuntimeException e) {
@@ -142,7 +142,7 @@ public class TemporalCheck {
     }
 
     private void addMissingSearchAttributes() {
-        Map<String, IndexedValueType> missing = missing();
+        Map<String, IndexedValueType> missing = missingSearchAttributes();
         if (!missing.isEmpty()) {
             LOG.info("adding search attributes to namespace {}: {}", namespace, missing.keySet());
             var unused = operator.blockingStub()
@@ -206,7 +206,7 @@ public class TemporalCheck {
     }
 
     /** Returns the missing attributes. Throws {@link StartRefusedException} if one exists with another type. */
-    Map<String, IndexedValueType> missing() {
+    Map<String, IndexedValueType> missingSearchAttributes() {
         Map<String, IndexedValueType> missing = requiredAttributes();
         operator.blockingStub()
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)

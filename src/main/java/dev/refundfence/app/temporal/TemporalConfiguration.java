@@ -11,7 +11,7 @@ import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Claims;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.workflow.AwaitWorkflowImpl;
 import dev.refundfence.workflow.PaymentWorkflowImpl;
@@ -110,18 +110,18 @@ class TemporalConfiguration {
     }
 
     @Bean
-    DatabaseWatch databaseWatch(Transactions transactions, WorkflowClient client, RefundsProperties properties) {
-        return new DatabaseWatch(
+    FailoverMonitor databaseWatch(Transactions transactions, WorkflowClient client, RefundsProperties properties) {
+        return new FailoverMonitor(
                 transactions,
-                new WorkflowRegistry(
+                new TemporalBindingStore(
                         client.getWorkflowServiceStubs(),
                         client.getOptions().getNamespace(),
-                        WorkflowRegistry.ID,
+                        TemporalBindingStore.ID,
                         // The time-out of each call is half the time for which a check allows sends, so that a frozen
                         // Temporal does not delay the heartbeats.
-                        properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE / 2)),
-                new DatabaseWatch.Settings(
-                        properties.db().checkEvery().multipliedBy(NamespaceOwner.CHECKS_PER_LEASE),
+                        properties.db().checkEvery().multipliedBy(NamespaceGuard.CHECKS_PER_LEASE / 2)),
+                new FailoverMonitor.Settings(
+                        properties.db().checkEvery().multipliedBy(NamespaceGuard.CHECKS_PER_LEASE),
                         properties.db().postFailoverWindow(),
                         properties.db().maxHeartbeatGap(),
                         properties.db().diskMayLag()));
@@ -129,17 +129,17 @@ class TemporalConfiguration {
 
     /** Checks Temporal and the database. As a bean, this runs before the workers poll and the web server serves. */
     @Bean
-    NamespaceOwner namespaceOwner(
+    NamespaceGuard namespaceGuard(
             WorkflowClient client,
             TemporalCheck check,
-            DatabaseWatch watch,
+            FailoverMonitor watch,
             Providers providers,
             RefundsProperties properties)
             throws InterruptedException {
         // First, because it explains an unreachable server better.
-        check.refuseIfUnfit();
-        var owner = new NamespaceOwner(watch, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
-        owner.requireOurs(properties.db().checkEvery());
+        check.requireUsable();
+        var owner = new NamespaceGuard(watch, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
+        owner.bindOrRefuse(properties.db().checkEvery());
         return owner;
     }
 
@@ -183,9 +183,9 @@ class TemporalConfiguration {
     WorkflowTaskSlots slots(Providers providers, ProviderControls controls) {
         return new WorkflowTaskSlots(MAX_CONCURRENT_DATABASE_STEPS
                 + providers.names().stream()
-                        .mapToInt(name -> inFlight(
+                        .mapToInt(name -> maxCallsInFlight(
                                 providers.get(name).contract(),
-                                Objects.requireNonNull(providers.callsPerSecond(controls.of(name)))))
+                                Objects.requireNonNull(providers.callsPerSecond(controls.get(name)))))
                         .sum());
     }
 
@@ -223,7 +223,7 @@ class TemporalConfiguration {
     }
 
     /** The number of calls in flight if every call times out, plus one second's burst. */
-    static int inFlight(ProviderContract contract, double callsPerSecond) {
+    static int maxCallsInFlight(ProviderContract contract, double callsPerSecond) {
         Duration longest = contract.exchangeTimeout(contract.lookup().maxRequests());
         return (int) Math.ceil(callsPerSecond * (longest.toMillis() / 1000.0 + 1));
     }

@@ -91,10 +91,10 @@ class Workers implements SmartLifecycle {
 
     private int awaitEndOfClaims(long started) {
         try {
-            int left = claims.held();
+            int left = claims.countOpenClaims();
             while (left > 0 && System.nanoTime() - started < DRAIN_TIMEOUT.toNanos()) {
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-                left = claims.held();
+                left = claims.countOpenClaims();
             }
             return left;
         } catch (DatabaseFailedException e) {

@@ -26,7 +26,7 @@ class RelayConfiguration {
 
     @Bean
     Relays relays(RefundsProperties properties, Outbox outbox) {
-        WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
+        WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.TIMEOUT);
         return new Relays(
                 properties.clients().entrySet().stream()
                         .flatMap(client -> client.getValue().events().receiver().stream()
@@ -43,26 +43,26 @@ class RelayConfiguration {
     record OutboxSource(Outbox outbox, Scope scope) implements EventSource {
 
         @Override
-        public List<DueEvent> take(int atMost, Duration hold) {
-            return outbox.take(scope, atMost, hold).stream()
+        public List<DueEvent> takeDue(int atMost, Duration hold) {
+            return outbox.takeDue(scope, atMost, hold).stream()
                     .map(event -> new DueEvent(
-                            event.id(), event.type(), event.happened(), event.refund(), event.tries(), event.age()))
+                            event.id(), event.type(), event.happenedAt(), event.payload(), event.tries(), event.age()))
                     .toList();
         }
 
         @Override
-        public void delivered(DueEvent event) {
-            outbox.delivered(event.id());
+        public void markDelivered(DueEvent event) {
+            outbox.markDelivered(event.id());
         }
 
         @Override
-        public void later(DueEvent event, String error, Duration delay) {
-            outbox.later(new Outbox.Try(event.id(), event.tries()), error, delay);
+        public void retryLater(DueEvent event, String error, Duration delay) {
+            outbox.retryLater(new Outbox.DeliveryTry(event.id(), event.tries()), error, delay);
         }
 
         @Override
-        public void dead(DueEvent event, String error) {
-            outbox.dead(new Outbox.Try(event.id(), event.tries()), error);
+        public void markDead(DueEvent event, String error) {
+            outbox.markDead(new Outbox.DeliveryTry(event.id(), event.tries()), error);
         }
 
         @Override

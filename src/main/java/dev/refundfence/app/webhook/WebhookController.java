@@ -75,7 +75,7 @@ class WebhookController {
                 var origin = Origin.ofWebhooks(
                         name, settings.account(), providers.get(name).contract());
                 endpoints.put(
-                        name, new Endpoint(origin, provider.installedType().webhooks(settings)));
+                        name, new Endpoint(origin, provider.installedType().webhookReader(settings)));
             }
         });
         this.providerNames = properties.enabledProviders().keySet();
@@ -171,7 +171,7 @@ class WebhookController {
             // This is normal: a webhook that names only the provider's refund id often arrives before the reply to our
             // send tells us that id.
             case InboxAnswer.Unmatched stored
-            when event.onlyNamesItsRefund() ->
+            when event.isChangeNotice() ->
                 LOG.info("{} named a refund that is not known yet: observation {}", provider, stored.observationId());
             case InboxAnswer.Unmatched stored
             when event.isUnreadable() ->
@@ -185,11 +185,11 @@ class WebhookController {
                         "{} reported a refund that matches none of ours: observation {}",
                         provider,
                         stored.observationId());
-            case InboxAnswer.Outside stored ->
+            case InboxAnswer.OutsideRefund stored ->
                 LOG.info("{} reported a refund made elsewhere: observation {}", provider, stored.observationId());
             case InboxAnswer.Matched stored ->
                 LOG.info("{} sent a webhook about {}", provider, stored.refund().key());
-            case InboxAnswer.SeenBefore again -> LOG.info("A webhook from {} was a duplicate", provider);
+            case InboxAnswer.Duplicate again -> LOG.info("A webhook from {} was a duplicate", provider);
         }
     }
 

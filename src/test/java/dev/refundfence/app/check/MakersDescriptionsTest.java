@@ -10,7 +10,7 @@ import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Pending;
@@ -95,8 +95,8 @@ class MakersDescriptionsTest {
                 var account = new TestAccount(InstalledProviders.types().get("adyen"), adyen.address(), settings);
                 String body = "{\"notificationItems\":[{\"NotificationRequestItem\":" + vector.path("item") + "}]}";
 
-                assertThat(account.hear(adyen.signed(body).headers(), body)).containsExactly(new Ignored());
-                assertThat(account.hear(adyen.signed(body).headers(), body.replace("\"true\"", "\"false\"")))
+                assertThat(account.readWebhook(adyen.signed(body).headers(), body)).containsExactly(new Ignored());
+                assertThat(account.readWebhook(adyen.signed(body).headers(), body.replace("\"true\"", "\"false\"")))
                         .doesNotContain(new Ignored());
             }
             List<String> kept = new ArrayList<>();
@@ -122,7 +122,7 @@ class MakersDescriptionsTest {
                 .set("hmacSignature", JSON.readTree(adyen.event(fields)).findValue("hmacSignature"));
         String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
         WebhookMessage message =
-                account("adyen", adyen).hear(adyen.signed(body).headers(), body).getFirst();
+                account("adyen", adyen).readWebhook(adyen.signed(body).headers(), body).getFirst();
         assertThat(message).isNotInstanceOf(Forged.class);
         return message;
     }
@@ -169,10 +169,10 @@ class MakersDescriptionsTest {
             ObjectNode event = (ObjectNode) JSON.readTree(
                     text("mollie/event-blueprint.json", "chb_1").replace("{{ TYPE }}", "chargeback.received"));
             event.putObject("_embedded").set("entity", JSON.readTree(text("mollie/chargeback.json", "chb_1")));
-            assertThat(account.hear(mollie.signed("" + event).headers(), "" + event))
+            assertThat(account.readWebhook(mollie.signed("" + event).headers(), "" + event))
                     .hasOnlyElementsOfType(WebhookMessage.Disputed.class);
             String other = text("mollie/webhook-event.json", "");
-            assertThat(account.hear(mollie.signed(other).headers(), other)).containsExactly(new Ignored());
+            assertThat(account.readWebhook(mollie.signed(other).headers(), other)).containsExactly(new Ignored());
         }
     }
 
@@ -196,10 +196,10 @@ class MakersDescriptionsTest {
         IntStream.range(0, 3).forEach(any -> account.gateway().send(order));
         account.gateway().find(account.gateway().send(order).outcome().namedRefundId());
         account.gateway().find("UNKNOWN");
-        account.gateway().lookUp(order, Way.LIST_BY_PAYMENT);
+        account.gateway().lookUp(order, LookupWay.LIST_BY_PAYMENT);
         account.gateway().send(account.order(payment, TEN));
         account.gateway().send(account.order(standIn.paymentId(2), TEN));
-        standIn.giveBack(payment);
+        standIn.returnRefunds(payment);
     }
 
     private void validate(List<JsonNode> descriptions, Request request, Reply reply) {

@@ -13,7 +13,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandIn.Breach;
+import dev.refundfence.standin.StandIn.ContractViolation;
 import dev.refundfence.standin.StandInPayPal;
 import dev.refundfence.standin.StandInWithoutKeys;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ class ProviderCheckTest {
         "mollie, SIGNS_WRONGLY, WEBHOOK",
         "adyen, SENDS_NO_WEBHOOKS, WEBHOOK"
     })
-    void each_broken_promise_shows_in_its_own_row(String name, Breach breach, String broken) throws Exception {
+    void each_broken_promise_shows_in_its_own_row(String name, ContractViolation breach, String broken) throws Exception {
         assertThat(with(Verdict.BROKEN, check(name, breach)))
                 .isEqualTo(Stream.of(broken.split(" ")).map(Promise::valueOf).toList());
     }
@@ -88,21 +88,21 @@ class ProviderCheckTest {
         "ecpay, REFUNDS_A_HUNDREDFOLD, AMOUNTS LOST_REPLY",
         "tappay, LISTS_NOTHING, DELAY"
     })
-    void without_keys_the_total_must_rise_by_the_refund(String name, Breach breach, String broken) throws Exception {
+    void without_keys_the_total_must_rise_by_the_refund(String name, ContractViolation breach, String broken) throws Exception {
         ProviderType type = InstalledProviders.types().get(name);
         try (StandIn standIn = StandIn.start(name)) {
             ProviderSettings usual = new TestAccount(type, standIn.address(), standIn.settings()).settings();
             ProviderContract atOnce = usual.contract()
-                    .with(AccountTerms.USUAL)
+                    .with(AccountTerms.DEFAULT)
                     .with(new ProviderContract.LookupPromise(
                             usual.contract().lookup().ways(), Duration.ZERO, 1, Duration.ZERO, 1));
-            Stream.ofNullable(breach).forEach(standIn::commit);
+            Stream.ofNullable(breach).forEach(standIn::violate);
             standIn.capture(standIn.paymentId(1), 150_000, "TWD");
 
             List<Finding> findings = new DifferenceCheck(
                             type.open(new ProviderSettings(
                                     usual.baseUrl(), usual.account(), atOnce, List.of(), usual.values())),
-                            new ProviderCheck.Subject(name, standIn.paymentId(1), null, Duration.ofMinutes(1)),
+                            new ProviderCheck.PaymentUnderTest(name, standIn.paymentId(1), null, Duration.ofMinutes(1)),
                             new Money(150_000, "TWD"),
                             step -> {})
                     .run();
@@ -112,7 +112,7 @@ class ProviderCheckTest {
                             .flatMap(all -> Stream.of(all.split(" ")))
                             .map(Promise::valueOf)
                             .toList());
-            assertThat(with(Verdict.HELD, findings).size() == 5)
+            assertThat(with(Verdict.KEPT, findings).size() == 5)
                     .as("%s", findings)
                     .isEqualTo(breach == null);
         }
@@ -157,7 +157,7 @@ class ProviderCheckTest {
 
             assertThat(command(folder, mollie, key, "test"))
                     .startsWith("This makes two tiny refunds")
-                    .contains("{\"promise\":\"key\",\"verdict\":\"held\"")
+                    .contains("{\"promise\":\"key\",\"verdict\":\"kept\"")
                     .doesNotContain(key)
                     .endsWith("exit 0");
             assertThat(command(folder, mollie, key.replace("test_", "live_"), "live"))
@@ -188,7 +188,7 @@ class ProviderCheckTest {
                 .toList();
     }
 
-    private static List<Finding> check(String name, Breach breach) throws Exception {
+    private static List<Finding> check(String name, ContractViolation breach) throws Exception {
         ProviderType type = InstalledProviders.types().get(name);
         try (StandIn standIn = StandIn.start(name)) {
             ProviderSettings usual = new TestAccount(type, standIn.address(), standIn.settings()).settings();
@@ -201,13 +201,13 @@ class ProviderCheckTest {
                     usual.contract().with(atOnce),
                     usual.webhookSecrets(),
                     usual.values());
-            Stream.ofNullable(breach).forEach(standIn::commit);
+            Stream.ofNullable(breach).forEach(standIn::violate);
             standIn.capture(standIn.paymentId(1), 10_000, "EUR");
             // Only a webhook that never comes uses its time up.
-            boolean waitsInVain = breach == Breach.SIGNS_WRONGLY || breach == Breach.SENDS_NO_WEBHOOKS;
-            var subject = new ProviderCheck.Subject(
+            boolean waitsInVain = breach == ContractViolation.SIGNS_WRONGLY || breach == ContractViolation.SENDS_NO_WEBHOOKS;
+            var subject = new ProviderCheck.PaymentUnderTest(
                     name, standIn.paymentId(1), "EUR", waitsInVain ? Duration.ofMillis(500) : Duration.ofMinutes(1));
-            try (var listener = new WebhookListener(type.webhooks(settings), 0)) {
+            try (var listener = new WebhookListener(type.webhookReader(settings), 0)) {
                 standIn.sendWebhooksTo(listener.address());
                 List<Finding> findings = new ProviderCheck(type.open(settings), subject, step -> {}).run(listener);
                 System.out.println(name + " " + breach + ": " + findings);

@@ -20,7 +20,7 @@ class ClientCommandsTest {
     @Test
     void unreachable_application_is_a_missing_service_with_the_fix() throws IOException {
         Path stack = Files.createDirectories(home.resolve(".cache/stack"));
-        Files.writeString(LoginFile.of(stack), "client.shop=a secret for tests, longer than 32 bytes");
+        Files.writeString(LoginFile.path(stack), "client.shop=a secret for tests, longer than 32 bytes");
         var fixture = new CommandFixture(home, Map.of("application", "http://127.0.0.1:1"));
 
         try (fixture) {

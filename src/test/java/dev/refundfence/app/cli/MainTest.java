@@ -2,7 +2,7 @@ package dev.refundfence.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.store.operations.BookAudit.BookDifference;
+import dev.refundfence.store.operations.ConsistencyCheck.Inconsistency;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -43,25 +43,25 @@ class MainTest {
                 "generate-completion"
             })
     void every_command_explains_itself(String command) {
-        assertThat(run(command, "--help")).isEqualTo(ExitStatus.DONE);
+        assertThat(run(command, "--help")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("refunds " + command);
     }
 
     @Test
     void no_command_and_an_unknown_one_are_usage_errors() {
-        assertThat(run()).isEqualTo(ExitStatus.USAGE);
-        assertThat(run("refund-everything")).isEqualTo(ExitStatus.USAGE);
+        assertThat(run()).isEqualTo(ExitStatus.USAGE_ERROR);
+        assertThat(run("refund-everything")).isEqualTo(ExitStatus.USAGE_ERROR);
         assertThat(err.toString()).contains("refund-everything");
     }
 
     @Test
     void verify_names_each_difference_and_fails_only_if_there_is_one() {
-        var differences = List.of(new BookDifference("reserved_minor", "payment shop/p", 15, 1));
+        var differences = List.of(new Inconsistency("reserved_minor", "payment shop/p", 15, 1));
 
         assertThat(new Verify().report(new Verify.Findings(List.of(), 3, List.of()), new PrintWriter(out)))
-                .isEqualTo(ExitStatus.DONE);
+                .isEqualTo(ExitStatus.SUCCESS);
         assertThat(new Verify().report(new Verify.Findings(differences, 0, List.of()), new PrintWriter(out)))
-                .isEqualTo(ExitStatus.WRONG);
+                .isEqualTo(ExitStatus.FAILURE);
         assertThat(out.toString())
                 .contains(
                         "payment shop/p: reserved_minor is 1, recomputed 15",
@@ -71,7 +71,7 @@ class MainTest {
 
     @Test
     void shell_completion_knows_the_commands() {
-        assertThat(run("generate-completion")).isEqualTo(ExitStatus.DONE);
+        assertThat(run("generate-completion")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("complete", "serve");
     }
 

@@ -3,7 +3,7 @@ package dev.refundfence.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.app.text.Cells;
+import dev.refundfence.app.text.TextTables;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class OperatorLoginTest {
 
     @Test
     void what_others_wrote_cannot_steer_the_terminal() {
-        assertThat(Cells.clean("ok\u001b[2Jgone\u202e")).isEqualTo("ok?[2Jgone?");
+        assertThat(TextTables.clean("ok\u001b[2Jgone\u202e")).isEqualTo("ok?[2Jgone?");
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ class StartFailureTest {
     void missing_service_keeps_its_status_under_whatever_spring_wraps_around_it() {
         Throwable wrapped = wrap(StartRefusedException.serviceMissing("no database at db:3306", null));
 
-        assertThat(StartRefusedException.within(wrapped))
+        assertThat(StartRefusedException.findIn(wrapped))
                 .get()
                 .extracting(StartRefusedException::getExitCode, Throwable::getMessage)
                 .containsExactly(ExitStatus.SERVICE_MISSING, "no database at db:3306");
@@ -22,15 +22,15 @@ class StartFailureTest {
     void wrong_configuration_is_a_usage_error() {
         Throwable wrapped = wrap(StartRefusedException.wrongConfiguration(List.of("refunds.db.url is not set")));
 
-        assertThat(StartRefusedException.within(wrapped)).get().satisfies(failure -> {
-            assertThat(failure.getExitCode()).isEqualTo(ExitStatus.USAGE);
+        assertThat(StartRefusedException.findIn(wrapped)).get().satisfies(failure -> {
+            assertThat(failure.getExitCode()).isEqualTo(ExitStatus.USAGE_ERROR);
             assertThat(failure.getMessage()).contains("refunds.db.url is not set");
         });
     }
 
     @Test
     void busy_port_is_named_with_its_settings() {
-        assertThat(StartRefusedException.within(wrap(new PortInUseException(8080))))
+        assertThat(StartRefusedException.findIn(wrap(new PortInUseException(8080))))
                 .get()
                 .satisfies(failure ->
                         assertThat(failure.getMessage()).contains("8080", "SERVER_PORT", "MANAGEMENT_SERVER_PORT"));
@@ -38,7 +38,7 @@ class StartFailureTest {
 
     @Test
     void anything_else_keeps_its_stack_trace() {
-        assertThat(StartRefusedException.within(wrap(new IllegalStateException("a fault of ours"))))
+        assertThat(StartRefusedException.findIn(wrap(new IllegalStateException("a fault of ours"))))
                 .isEmpty();
     }
 

@@ -112,24 +112,24 @@ class BatchPagesTest {
     void every_pause_has_its_cause_and_its_next_step_and_is_in_the_inbox() {
         check();
         bob.open(page).send("/desk/batch/approve").send("/desk/batch/pause");
-        for (Batch.Pause pause : Batch.Pause.values()) {
+        for (Batch.PauseReason pause : Batch.PauseReason.values()) {
             set("pause = '" + pause.word() + "', note = 'ledger'");
 
             assertThat(Messages.exists("batch_step." + pause.word()))
                     .as(pause.word())
                     .isTrue();
-            assertThat(bob.open(page).text()).contains(Labels.pause(batch()), message("batch_step." + pause.word()));
-            assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Labels.pause(batch()));
+            assertThat(bob.open(page).text()).contains(Labels.pauseTitle(batch()), message("batch_step." + pause.word()));
+            assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Labels.pauseTitle(batch()));
         }
     }
 
     private long upload() {
         var request =
                 new BatchLine.Request(new OperationKey("k-" + payment), payment, 1_500L, "EUR", null, null, Map.of());
-        var file = new BatchUploads.File(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
+        var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
         List<BatchLine> lines = List.of(
                 new BatchLine.Parsed(2, List.of(payment), request),
-                new BatchLine.Faulty(3, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
+                new BatchLine.Invalid(3, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
         return new BatchUploads(store.transactions)
                 .upload(file, lines.iterator(), payment)
                 .batch()

@@ -9,13 +9,13 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.services.Folders;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.Batches;
 import dev.refundfence.store.batch.LineResult;
-import dev.refundfence.store.batch.Verdict;
+import dev.refundfence.store.batch.LineVerdict;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.operations.Standstills;
@@ -88,7 +88,7 @@ class BundlesTest {
         assertHasMessages(RefundStatus.values(), "status.", "where.", "when.");
         assertHasMessages(ReviewReason.values(), "cause.", "about.", "advice.");
         assertHasMessages(CaseReason.values(), "cause.", "about.", "advice.");
-        assertHasMessages(Hold.values(), "cause.held_", "about.held_", "advice.held_");
+        assertHasMessages(HoldReason.values(), "cause.held_", "about.held_", "advice.held_");
         assertHasMessages(StopReason.values(), "stop.");
         assertHasMessages(Resolution.values(), "choice.", "money.", "books.");
         assertHasMessages(MoneyEffect.values(), "effect.");
@@ -99,12 +99,12 @@ class BundlesTest {
         assertHasMessages(DifferenceKind.values(), "difference.", "explanation.");
         assertHasMessages(OperatorActions.Kind.values(), "action.");
         assertHasMessages(Standstills.Cause.values(), "standstill.", "standstill_step.");
-        assertHasMessages(Batch.Pause.values(), "batch_step.");
-        assertHasMessages(allBut(Batches.Obstacle.APPROVAL_REQUIRED), "obstacle.");
-        assertHasMessages(Verdict.values(), "verdict.");
+        assertHasMessages(Batch.PauseReason.values(), "batch_step.");
+        assertHasMessages(allBut(Batches.RefusalReason.APPROVAL_REQUIRED), "obstacle.");
+        assertHasMessages(LineVerdict.values(), "verdict.");
         assertHasMessages(LineResult.Outcome.values(), "line_outcome.");
         assertHasMessages(allBut(Batch.State.UPLOADING), "batch_state.");
-        assertHasMessages(allBut(Batch.Pause.LOW_BALANCE), "batch_pause.");
+        assertHasMessages(allBut(Batch.PauseReason.LOW_BALANCE), "batch_pause.");
         assertHasMessages(allBut(RefundState.READY, RefundState.RUNNING), "badge.");
         for (Class<?> outcome : ProviderOutcome.class.getPermittedSubclasses()) {
             String word = outcome.getSimpleName().replaceAll("\\B(\\p{Lu})", "_$1");
@@ -152,7 +152,7 @@ class BundlesTest {
         Set<String> codes = all("\"([a-z_.]+) ?\"", sources);
         all("\\b([A-Z_]{3,})\\b", sources).forEach(constant -> codes.add(constant.toLowerCase(Locale.ROOT)));
         codes.addAll(all("'([a-z_]+)'", TEMPLATES));
-        Stream.of(Hold.values()).forEach(hold -> codes.add(WaitingRefunds.HELD + hold.word()));
+        Stream.of(HoldReason.values()).forEach(hold -> codes.add(WaitingRefunds.HELD_PREFIX + hold.word()));
         Set<String> named = namedKeys();
         Set<String> kinds = kindsOfCodes();
 

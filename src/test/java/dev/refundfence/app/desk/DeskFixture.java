@@ -7,7 +7,7 @@ import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.metrics.StandstillMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.startup.Problems;
+import dev.refundfence.app.startup.DatabaseProblems;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.Dispute;
@@ -22,7 +22,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.LowBalances;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
@@ -31,7 +31,7 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.AuditLog;
 import dev.refundfence.store.query.PaymentQueries;
-import dev.refundfence.store.query.QueuePlaces;
+import dev.refundfence.store.query.QueuePositions;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.WorkList;
@@ -87,7 +87,7 @@ final class DeskFixture implements AutoCloseable {
         "dev.refundfence.app.batch",
         "dev.refundfence.app.settlement"
     })
-    @Import(Problems.class)
+    @Import(DatabaseProblems.class)
     static class TestApplication {}
 
     /** {@code more}: further settings, as arguments of the command line. Operators 0 to 2 are taken. */
@@ -130,7 +130,7 @@ final class DeskFixture implements AutoCloseable {
         beans.registerBean(Registrations.class, () -> registrations);
         beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
         beans.registerBean(Payments.class, () -> store.payments);
-        beans.registerBean(QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
+        beans.registerBean(QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
         beans.registerBean(
                 "standstillMonitor",
                 StandstillMonitor.class,
@@ -142,7 +142,7 @@ final class DeskFixture implements AutoCloseable {
         beans.registerBean(PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(365)));
         beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, StoreFixture.STAFF));
         beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
-        beans.registerBean(DatabaseWatch.class, () -> store.watch());
+        beans.registerBean(FailoverMonitor.class, () -> store.watch());
         List.of(
                         Reviews.class,
                         WorkList.class,

@@ -81,7 +81,7 @@ class FormatsTest {
                 "/desk?a=\r\nb"
             })
     void a_login_leads_to_no_other_site(String next) {
-        assertThat(LoginController.ownPage(next)).isEqualTo("/desk");
+        assertThat(LoginController.safeRedirectTarget(next)).isEqualTo("/desk");
     }
 
     @Test

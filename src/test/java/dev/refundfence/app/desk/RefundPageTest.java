@@ -10,8 +10,8 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Cause;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.query.WorkList;
@@ -95,7 +95,7 @@ class RefundPageTest {
                 all.put(state.word(), new SampleRefund(state));
             }
         }
-        for (Hold hold : Hold.values()) {
+        for (HoldReason hold : HoldReason.values()) {
             all.put("held " + hold, held(hold));
         }
         for (StopReason reason : StopReason.values()) {
@@ -110,7 +110,7 @@ class RefundPageTest {
         all.put("paid", paid());
         all.put("pending", ready().answered("pending", 1500));
         all.put("lost reply", ready().sent("unknown"));
-        all.put("lost reply, then disputed", held(Hold.DISPUTED).sent("unknown"));
+        all.put("lost reply, then disputed", held(HoldReason.DISPUTED).sent("unknown"));
         all.put(
                 "lost reply, then stopped for a review",
                 inReview(ReviewReason.CAPTURED_LESS).sent("unknown"));
@@ -120,9 +120,9 @@ class RefundPageTest {
                 ready().answered("pending", 1500).with(it -> it.inboxReason = WorkList.LOW_BALANCE));
         all.put("provider paused", ready().with(it -> it.isPaused = true));
         all.put("batch cancelled", ready().with(it -> it.batchState = Batch.State.CANCELLED));
-        all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(Cause.DECLARED, null));
+        all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(TransitionCause.DECLARED, null));
         all.put("transferred", failed("paid_another_way"));
-        all.put("already paid", failed("paid_another_way").after(Cause.ALREADY_PAID, null));
+        all.put("already paid", failed("paid_another_way").after(TransitionCause.ALREADY_PAID, null));
         all.put("unknown failure code", failed("a_raw_code"));
         all.put("charged back", failed("dispute_lost").withOtherMoney(Outflow.Kind.DISPUTE, 1500));
         all.put("returned and disputed", new SampleRefund(RefundState.RETURNED).with(it -> it.isDisputed = true));
@@ -163,7 +163,7 @@ class RefundPageTest {
     private static SampleRefund paid() {
         return new SampleRefund(RefundState.SUCCEEDED)
                 .answered("succeeded", 1500)
-                .after(Cause.COMPLETED, "re1");
+                .after(TransitionCause.COMPLETED, "re1");
     }
 
     /** The page's visible text, one block on each line. Technical details are folded away. */

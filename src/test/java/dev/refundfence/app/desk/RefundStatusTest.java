@@ -10,10 +10,10 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.batch.Batch;
-import dev.refundfence.store.query.QueuePlaces.Place;
+import dev.refundfence.store.query.QueuePositions.QueuePosition;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ class RefundStatusTest {
 
     @Test
     void after_a_lost_reply_no_reason_makes_the_refund_unpaid() {
-        for (Hold hold : Hold.values()) {
+        for (HoldReason hold : HoldReason.values()) {
             assertThat(held(hold).sent("unknown").status()).isEqualTo(RefundStatus.OUTCOME_UNKNOWN);
         }
         for (StopReason reason : StopReason.values()) {
@@ -60,8 +60,8 @@ class RefundStatusTest {
         SampleRefund partly = failed("card_closed").withOtherMoney(Outflow.Kind.DISPUTE, 1499);
 
         assertThat(failed("card_closed").summary().nextStep()).contains("create a new refund");
-        assertThat(lost.view().doubt()).isEqualTo("doubt.probably");
-        assertThat(partly.view().doubt()).isEqualTo("doubt.possibly");
+        assertThat(lost.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.probably");
+        assertThat(partly.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.possibly");
         assertThat(lost.summary().nextStep())
                 .isEqualTo(partly.summary().nextStep())
                 .contains("Pay nothing more");
@@ -75,7 +75,7 @@ class RefundStatusTest {
 
     @Test
     void expected_time_of_a_queued_refund_is_called_an_estimate() {
-        var place = new Place(3_000, SampleRefund.NOW.plusSeconds(120));
+        var place = new QueuePosition(3_000, SampleRefund.NOW.plusSeconds(120));
 
         assertThat(ready().with(it -> it.place = place).summary().when())
                 .contains("around 1 Jan 1970, 00:02", "an estimate");
@@ -97,7 +97,7 @@ class RefundStatusTest {
                 .observed("settlement", "mismatch", null, 9)
                 .view();
 
-        assertThat(view.report().amountMinor()).isEqualTo(1501);
+        assertThat(view.providerReport().amountMinor()).isEqualTo(1501);
         assertThat(view.differingLine().amountMinor()).isEqualTo(9);
     }
 
@@ -130,7 +130,7 @@ class RefundStatusTest {
 
     @Test
     void a_refund_that_waits_for_its_turn_says_so() {
-        assertThat(held(Hold.TURN).summary().where()).contains("Another refund of the same payment must finish first");
+        assertThat(held(HoldReason.TURN).summary().where()).contains("Another refund of the same payment must finish first");
     }
 
     @Test
@@ -140,9 +140,9 @@ class RefundStatusTest {
                 .called("reconcile", "not_found", 500L)
                 .view();
 
-        assertThat(view.reads().meaning()).isEqualTo("reads.unchanged");
-        assertThat(DecisionForm.first(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
-        assertThat(DecisionForm.first(view).amount()).isEqualTo("15");
+        assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.unchanged");
+        assertThat(DecisionForm.initial(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
+        assertThat(DecisionForm.initial(view).amount()).isEqualTo("15");
     }
 
     @Test
@@ -152,13 +152,13 @@ class RefundStatusTest {
                 .called("reconcile", "pending", 1500L)
                 .view();
 
-        assertThat(view.reads().meaning()).isEqualTo("reads.pending");
-        assertThat(DecisionForm.first(view).providerRefundId()).isEmpty();
+        assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.pending");
+        assertThat(DecisionForm.initial(view).providerRefundId()).isEmpty();
     }
 
     @Test
     void a_send_that_did_not_get_through_has_no_reads_to_compare() {
-        assertThat(unclear().called("send", "not_sent", 0L).view().reads()).isNull();
+        assertThat(unclear().called("send", "not_sent", 0L).view().totalsAroundSend()).isNull();
     }
 
     private static SampleRefund ready() {

@@ -6,21 +6,21 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Cause;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
-import dev.refundfence.rules.PaymentBooks.Entry;
+import dev.refundfence.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.job.Waits;
-import dev.refundfence.store.query.QueuePlaces.Place;
+import dev.refundfence.store.query.QueuePositions.QueuePosition;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Transition;
 import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Reviews.OpenReview;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class SampleRefund {
     boolean isDisputed;
     boolean mayHaveLostSend;
     Batch.State batchState;
-    Place place;
+    QueuePosition place;
     String failureCode;
     StopReason stopReason;
     String inboxReason;
@@ -47,12 +47,12 @@ final class SampleRefund {
     private final List<Claim> claims = new ArrayList<>();
     private final List<Observation> evidence = new ArrayList<>();
     private final List<Transition> transitions = new ArrayList<>();
-    private final List<Entry> outflows = new ArrayList<>();
-    private final List<Entry> suspects = new ArrayList<>();
-    private final List<Standing.StoredCase> cases = new ArrayList<>();
+    private final List<OutflowEntry> outflows = new ArrayList<>();
+    private final List<OutflowEntry> suspects = new ArrayList<>();
+    private final List<ReviewState.StoredCase> cases = new ArrayList<>();
     private String providerRefundId;
     private String reviewReason;
-    private Hold hold;
+    private HoldReason hold;
 
     SampleRefund(RefundState state) {
         this.state = state;
@@ -63,21 +63,21 @@ final class SampleRefund {
         var refund = new SampleRefund(RefundState.MANUAL_REVIEW);
         refund.reviewReason = reason.word();
         refund.inboxReason = reason.word();
-        return refund.after(Cause.REVIEW, "a_raw_code");
+        return refund.after(TransitionCause.REVIEW, "a_raw_code");
     }
 
-    static SampleRefund held(Hold hold) {
+    static SampleRefund held(HoldReason hold) {
         var refund = new SampleRefund(RefundState.READY);
         refund.hold = hold;
-        refund.isDisputed = hold == Hold.DISPUTED;
-        refund.inboxReason = hold == Hold.DISPUTED || hold == Hold.APPROVAL ? Waits.cause(hold) : null;
+        refund.isDisputed = hold == HoldReason.DISPUTED;
+        refund.inboxReason = hold == HoldReason.DISPUTED || hold == HoldReason.APPROVAL ? Waits.waitsForValue(hold) : null;
         return refund;
     }
 
     static SampleRefund failed(String code) {
         return new SampleRefund(RefundState.FAILED)
                 .with(refund -> refund.failureCode = code)
-                .after(Cause.FAILED, code);
+                .after(TransitionCause.FAILED, code);
     }
 
     SampleRefund with(Consumer<SampleRefund> change) {
@@ -85,7 +85,7 @@ final class SampleRefund {
         return this;
     }
 
-    SampleRefund after(Cause cause, String reason) {
+    SampleRefund after(TransitionCause cause, String reason) {
         transitions.add(new Transition(null, state.word(), 1, cause.word(), "worker", reason, reviewReason, NOW));
         return this;
     }
@@ -126,16 +126,16 @@ final class SampleRefund {
     }
 
     SampleRefund withCase(CaseReason reason) {
-        cases.add(new Standing.StoredCase(1, reason, "key", null, 1500, NOW, false));
+        cases.add(new ReviewState.StoredCase(1, reason, "key", null, 1500, NOW, false));
         inboxReason = reason.word();
         return this;
     }
 
-    private static Entry outflow(
+    private static OutflowEntry outflow(
             Outflow.Kind kind, Outflow.State state, ReportedRefund.Status proven, long minor, String pays) {
         var status = new OutflowStatus(state, proven, false, null);
         var amount = new Money(minor, "EUR");
-        return new Entry(
+        return new OutflowEntry(
                 new Outflow(1, kind, "re1", null, false, amount, status, Outflow.Source.EVENT, false, null, NOW, NOW),
                 minor,
                 pays);
@@ -176,7 +176,7 @@ final class SampleRefund {
                 stopReason == null ? null : stopReason.word(),
                 false,
                 null);
-        var standing = new Standing(
+        var standing = new ReviewState(
                 "v",
                 List.of(),
                 outflows,

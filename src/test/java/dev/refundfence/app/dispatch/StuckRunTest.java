@@ -172,12 +172,12 @@ class StuckRunTest {
 
     private String start() {
         WorkflowOptions options = WorkflowOptions.newBuilder()
-                .setWorkflowId(WorkflowIds.of(key))
+                .setWorkflowId(WorkflowIds.forRefund(key))
                 .setTaskQueue(queue)
                 .setWorkflowTaskTimeout(Duration.ofMinutes(2))
                 .build();
         return client.newUntypedWorkflowStub("RefundWorkflow", options)
-                .start(RefundOrder.stored(
+                .start(RefundOrder.keyOnly(
                         key.scope().value(), key.operationKey().value()))
                 .getRunId();
     }
@@ -190,7 +190,7 @@ class StuckRunTest {
     }
 
     private WorkflowStub newestRun() {
-        return client.newUntypedWorkflowStub(WorkflowIds.of(key));
+        return client.newUntypedWorkflowStub(WorkflowIds.forRefund(key));
     }
 
     private String openRunId() {

@@ -56,9 +56,9 @@ class MetricNamesTest {
             new MetricEvent.WriteRequested(WriteAnswer.SUPERSEDED),
             new MetricEvent.LateReply(),
             new MetricEvent.TakenOver(),
-            new MetricEvent.Observed("event", true),
-            new MetricEvent.Moved(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
-            new MetricEvent.AdmissionRanOut());
+            new MetricEvent.EvidenceStored("event", true),
+            new MetricEvent.StateChanged(RefundState.SUCCEEDED, null, Duration.ofSeconds(2)),
+            new MetricEvent.AdmissionExpired());
 
     private static final PrometheusMeterRegistry REGISTRY = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -78,7 +78,7 @@ class MetricNamesTest {
         });
         ProviderCallObserverTest.observed(REGISTRY, new SlowGateway(new MockClock()))
                 .find("tx-1");
-        Backlog.Jobs jobs = new Backlog.Jobs("ledger", RefundState.READY, 3);
+        Backlog.JobCount jobs = new Backlog.JobCount("ledger", RefundState.READY, 3);
         new BacklogGauges(
                         () -> new Backlog(
                                 List.of(jobs),

@@ -11,7 +11,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.Timer;
@@ -60,11 +60,11 @@ class ProviderCallObserverTest {
         }
 
         @Override
-        public FoundPayment findPayment(String id) throws UnreadPaymentException {
+        public FoundPayment findPayment(String id) throws PaymentReadException {
             if (id.isEmpty()) {
                 throw new IllegalArgumentException("malformed");
             }
-            throw new UnreadPaymentException(new NotSent(StopReason.PAYMENT_NOT_FOUND));
+            throw new PaymentReadException(new NotSent(StopReason.PAYMENT_NOT_FOUND));
         }
     }
 
@@ -90,14 +90,14 @@ class ProviderCallObserverTest {
     @Test
     void method_that_makes_no_request_is_not_timed() {
         assertThat(gateway.account()).isEqualTo("default");
-        assertThat(gateway.render(null, PaymentRead.NONE)).isEqualTo("request");
+        assertThat(gateway.render(null, PaymentRead.NOT_READ)).isEqualTo("request");
 
         assertThat(timers()).isEmpty();
     }
 
     @Test
     void exception_is_passed_on_unchanged_and_its_call_is_counted() {
-        assertThatThrownBy(() -> gateway.findPayment("pay-1")).isInstanceOf(UnreadPaymentException.class);
+        assertThatThrownBy(() -> gateway.findPayment("pay-1")).isInstanceOf(PaymentReadException.class);
         assertThatThrownBy(() -> gateway.findPayment("")).isInstanceOf(IllegalArgumentException.class);
 
         assertThat(timers())

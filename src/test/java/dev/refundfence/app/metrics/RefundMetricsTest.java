@@ -11,7 +11,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -87,7 +87,7 @@ class RefundMetricsTest {
     @Test
     void send_whose_key_is_too_old_is_counted_whether_the_call_or_the_decision_notices() {
         Fence first = scene.sending();
-        scene.forced.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("no answer")));
+        scene.forced.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("no answer")));
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 
         Fence again = scene.claimed(first.jobId());
@@ -108,7 +108,7 @@ class RefundMetricsTest {
         new EvidenceInbox(scene.transactions)
                 .store(
                         Reports.webhooks("ledger", "default", false),
-                        new ProviderEvent("e-1", ProviderEvent.About.NONE, order -> new Succeeded("pr-2"), HEARD));
+                        new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, order -> new Succeeded("pr-2"), HEARD));
 
         assertThat(scene.count("refund.observations", "kind", "send", "matched", "true"))
                 .as("the same receipt is one piece of evidence")

@@ -67,13 +67,13 @@ public final class RefundScene {
     final JdbcClient sql = SharedTables.SQL;
     public final Transactions transactions = new Transactions(database, new RefundMetrics(registry));
     final FencedCalls calls = new FencedCalls(
-            transactions, provider -> LedgerContract.USUAL, provider -> "default", Duration.ofSeconds(30));
-    final FencedWrites writes = new FencedWrites(transactions, "worker-1", provider -> LedgerContract.USUAL);
+            transactions, provider -> LedgerContract.DEFAULT, provider -> "default", Duration.ofSeconds(30));
+    final FencedWrites writes = new FencedWrites(transactions, "worker-1", provider -> LedgerContract.DEFAULT);
     final ForcedWrites forced = new ForcedWrites(writes);
     public final PermitBalances balances = new PermitBalances();
     public final Admissions admissions = new Admissions(
             transactions,
-            List.of(new Admissions.Account("ledger", "default", LedgerContract.USUAL)),
+            List.of(new Admissions.Account("ledger", "default", LedgerContract.DEFAULT)),
             balances,
             Duration.ofHours(1),
             () -> true);
@@ -94,11 +94,11 @@ public final class RefundScene {
     void payment(String name) {
         new PaymentIntake(transactions)
                 .register(new Payment(
-                        SHOP, name, new Payment.At("ledger", "default", "w/" + name), new Money(2000, "TWD")));
+                        SHOP, name, new Payment.ProviderRef("ledger", "default", "w/" + name), new Money(2000, "TWD")));
     }
 
     AcceptAnswer ask(String name, String payment, long minor) {
-        return StoreFixture.intake(transactions, provider -> LedgerContract.USUAL)
+        return StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT)
                 .accept(new RefundRequest(
                         new RefundKey(SHOP, new OperationKey(name)),
                         payment,
@@ -148,7 +148,7 @@ public final class RefundScene {
                         Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(
                                 UUID.randomUUID().toString(),
-                                new ProviderEvent.About(key, null),
+                                new ProviderEvent.RefundRef(key, null),
                                 order -> outcome,
                                 HEARD));
     }
@@ -161,7 +161,7 @@ public final class RefundScene {
     }
 
     BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NONE, 0, order -> "request");
+        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, order -> "request");
     }
 
     /** The lease expires and another worker takes the refund over. */

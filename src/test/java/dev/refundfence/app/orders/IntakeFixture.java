@@ -5,10 +5,10 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.batch.BatchApi;
-import dev.refundfence.app.batch.BatchFiles;
+import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.startup.Problems;
+import dev.refundfence.app.startup.DatabaseProblems;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerContract;
@@ -31,7 +31,7 @@ import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.payment.Payments;
-import dev.refundfence.store.query.QueuePlaces;
+import dev.refundfence.store.query.QueuePositions;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
 import java.net.URI;
@@ -92,8 +92,8 @@ final class IntakeFixture implements AutoCloseable {
         RefundsController.class,
         BatchesController.class,
         BatchApi.class,
-        BatchFiles.class,
-        Problems.class
+        BatchFileService.class,
+        DatabaseProblems.class
     })
     static class TestApplication {}
 
@@ -118,11 +118,11 @@ final class IntakeFixture implements AutoCloseable {
         Payments payments = new Payments(transactions);
         put(beans, RefundQueries.class, () -> refunds);
         put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
-        put(beans, QueuePlaces.class, () -> new QueuePlaces(transactions, StoreFixture::contract));
+        put(beans, QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
         put(beans, Payments.class, () -> payments);
         var registrations = new Registrations(transactions, new Providers(Map.of("ledger", ledger())));
         put(beans, Registrations.class, () -> registrations);
-        RefundIntake intake = StoreFixture.intake(transactions, name -> LedgerContract.USUAL);
+        RefundIntake intake = StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT);
         put(beans, RefundRequests.class, () -> new RefundRequests(intake, payments, registrations));
         put(beans, Cancellations.class, () -> new Cancellations(transactions));
         put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
@@ -170,7 +170,7 @@ final class IntakeFixture implements AutoCloseable {
                 .open(new ProviderSettings(
                         URI.create("http://127.0.0.1:1"),
                         "default",
-                        LedgerContract.USUAL,
+                        LedgerContract.DEFAULT,
                         List.of(),
                         Map.of("secret", secretOf("ledger"))));
     }

@@ -130,11 +130,11 @@ class OrdersDocumentTest {
         Response refund = shop.post("/v1/refunds", "refund-7731", example("RefundBody"));
 
         assertThat(document.at("/paths/~1v1~1refunds/post").findValuesAsString("$ref"))
-                .contains("#/components/schemas/RefundBody", "#/components/schemas/RefundAnswer");
+                .contains("#/components/schemas/RefundBody", "#/components/schemas/RefundResponse");
         assertThat(payment.status()).isEqualTo(201);
         assertThat(refund.status()).isEqualTo(201);
         assertThat(refund.body().propertyNames())
-                .isSubsetOf(document.at("/components/schemas/RefundAnswer/properties")
+                .isSubsetOf(document.at("/components/schemas/RefundResponse/properties")
                         .propertyNames());
     }
 

@@ -121,7 +121,7 @@ final class SettingsPage {
 
     private static String ports() {
         List<String> rows = Stream.of(StackPort.values())
-                .map(port -> row(code(port.setting()), code(String.valueOf(port.usual()))))
+                .map(port -> row(code(port.variable()), code(String.valueOf(port.defaultPort()))))
                 .toList();
         return table(rows, "variable", "default");
     }

@@ -11,7 +11,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.Subject;
 import java.util.Map;
 import java.util.Set;
@@ -69,20 +69,20 @@ class ApprovalsApiTest {
     @ParameterizedTest
     @ValueSource(strings = {"vera", "removed"})
     void what_a_former_reviewer_asked_for_or_proposed_cannot_be_approved(String author) {
-        var asked = new RefundRequestService.Line("desk-shop", name, "pay-" + name, 600, "TWD", null);
+        var asked = new RefundRequestService.OperatorRefund("desk-shop", name, "pay-" + name, 600, "TWD", null);
         fixture.bean(RefundRequestService.class).request(asked, false, author);
         String key = fixture.lookedUp(5_000, "TWD");
         var before = new Resolutions(
                 fixture.bean(Transactions.class),
                 ReviewApiFixture::contract,
-                query -> PaymentRead.NONE,
-                StoreFixture.staff(Map.of(author, Set.of(Staff.Role.REVIEWER)), Map.of()),
+                query -> PaymentRead.NOT_READ,
+                StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER)), Map.of()),
                 new DailyLimits(Map.of()));
         var body = new ResolutionBody(
                 "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null, null);
         var stuck = new Subject.OfRefund(ReviewController.key("desk-shop", key));
         long proposal = ((ResolutionAnswer.AwaitingApproval)
-                        before.propose(body.proposal(stuck, author), Resolutions.Manner.SINGLY))
+                        before.propose(body.proposal(stuck, author), Resolutions.DecisionMode.SINGLE))
                 .id();
 
         assertThat(fixture.as("bob").post(proposal() + "/approve", EFFECT).brief())

@@ -67,10 +67,10 @@ class OperatorDocumentTest {
         String key = fixture.lookedUp(900, "TWD");
         Caller vera = fixture.as("vera");
 
-        assertMatches("RefundAnswer", vera.refund(key).body());
+        assertMatches("RefundResponse", vera.refund(key).body());
         assertMatches("Refund", vera.refund(key).body().required("refund"));
         assertMatches(
-                "PaymentAnswer",
+                "PaymentResponse",
                 vera.get("/operator/v1/payments/desk-shop/pay-" + key).body());
         assertMatches("ListedReview", vera.get("/operator/v1/reviews").body().requiredAt("/items/0"));
     }

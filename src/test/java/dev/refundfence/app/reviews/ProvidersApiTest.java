@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.reviews.Caller.Response;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -159,7 +159,7 @@ class ProvidersApiTest {
     void an_approver_says_that_nothing_was_restored_by_repeating_the_time_of_the_question(@TempDir Path home)
             throws IOException {
         String since = "2026-03-01T22:00:03Z";
-        fixture.bean(DatabaseWatch.class).check();
+        fixture.bean(FailoverMonitor.class).check();
         fixture.sql
                 .sql("UPDATE database_identity SET unadopted = TRUE, silent_since = '2026-03-01 22:00:03',"
                         + " silent_until = '2026-03-02 07:00:00'")
@@ -178,19 +178,19 @@ class ProvidersApiTest {
         assertThat(fixture.command(home, "ann", "resume", "ledger", "--not-restored-since", since, "--reason", "r"))
                 .endsWith("exit 0");
 
-        assertThat(fixture.bean(DatabaseWatch.class).isUnadopted()).isFalse();
+        assertThat(fixture.bean(FailoverMonitor.class).isUnadopted()).isFalse();
     }
 
     @Test
     void resume_on_a_new_server_needs_new_database(@TempDir Path home) throws IOException {
         fixture.sql
                 .sql(
-                        "INSERT INTO database_identity (id, server, unadopted, old_before) VALUES (1, 'another', TRUE, UTC_TIMESTAMP(6))"
-                                + " ON DUPLICATE KEY UPDATE server = 'another', unadopted = TRUE, old_before = UTC_TIMESTAMP(6)")
+                        "INSERT INTO database_identity (id, server, unadopted, cancels_lost_until) VALUES (1, 'another', TRUE, UTC_TIMESTAMP(6))"
+                                + " ON DUPLICATE KEY UPDATE server = 'another', unadopted = TRUE, cancels_lost_until = UTC_TIMESTAMP(6)")
                 .update();
         assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}").brief())
                 .isEqualTo("409 database_changed");
-        fixture.bean(DatabaseWatch.class).check();
+        fixture.bean(FailoverMonitor.class).check();
         String adopt = "{\"sends_paused\":false,\"new_database\":true,\"reason\":\"r\"}";
         assertThat(put("ann", adopt).body().toString()).contains("may lack some of the bank transfers");
         assertThat(put("ann", adopt).brief()).isEqualTo("409 database_changed");

@@ -5,14 +5,14 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.batch.BatchApi;
-import dev.refundfence.app.batch.BatchFiles;
+import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.Settlements;
-import dev.refundfence.app.startup.Problems;
+import dev.refundfence.app.startup.DatabaseProblems;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
@@ -35,7 +35,7 @@ import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.BatchReports;
@@ -54,7 +54,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.ForcedWrites;
 import dev.refundfence.store.job.LowBalances;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.PersonalContent;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.SsoAccounts;
@@ -66,7 +66,7 @@ import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.WebhookGaps;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -102,13 +102,13 @@ final class ReviewApiFixture implements AutoCloseable {
             .open(new ProviderSettings(
                     URI.create("http://127.0.0.1:1"),
                     "default",
-                    LedgerContract.USUAL,
+                    LedgerContract.DEFAULT,
                     List.of(),
                     Map.of("secret", SECRET)));
     private static final ProviderContract CONTRACT = LEDGER.contract();
-    private static final Set<Staff.Role> BOTH_ROLES = Set.of(Staff.Role.values());
-    private static final Staff STAFF = StoreFixture.staff(
-            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(Staff.Role.REVIEWER)), Map.of("TWD", 1000L));
+    private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
+    private static final OperatorPermissions STAFF = StoreFixture.staff(
+            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)), Map.of("TWD", 1000L));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();
@@ -133,7 +133,7 @@ final class ReviewApiFixture implements AutoCloseable {
         OperatorMvcConfiguration.class,
         OperatorBatchesController.class,
         BatchApi.class,
-        BatchFiles.class,
+        BatchFileService.class,
         Batches.class,
         BatchUploads.class,
         BatchReports.class,
@@ -144,9 +144,9 @@ final class ReviewApiFixture implements AutoCloseable {
         ProvidersController.class,
         LowBalancesController.class,
         WebhookGapsController.class,
-        RunsController.class,
+        WorkflowRestartController.class,
         OperatorActions.class,
-        Problems.class
+        DatabaseProblems.class
     })
     static class TestApplication {}
 
@@ -186,34 +186,34 @@ final class ReviewApiFixture implements AutoCloseable {
                             () -> new Resolutions(
                                     transactions,
                                     ReviewApiFixture::contract,
-                                    query -> new PaymentRead.Shown(
+                                    query -> new PaymentRead.Described(
                                             new Money(
                                                     Money.MAX_MINOR,
                                                     query.amount().currency()),
                                             null,
                                             false,
-                                            PaymentRead.Refunds.EXPLAINED),
+                                            PaymentRead.RefundCoverage.EXPLAINED),
                                     STAFF,
                                     new DailyLimits(Map.of())));
                     beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
                     ProviderControls controls = new ProviderControls(transactions);
                     beans.registerBean(ProviderControls.class, () -> controls);
                     beans.registerBean(
-                            DatabaseWatch.class,
-                            () -> new DatabaseWatch(
+                            FailoverMonitor.class,
+                            () -> new FailoverMonitor(
                                     transactions,
-                                    new InMemoryRegistry(),
-                                    new DatabaseWatch.Settings(
+                                    new InMemoryBindingStore(),
+                                    new FailoverMonitor.Settings(
                                             Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
                     beans.registerBean(Transactions.class, () -> transactions);
-                    // Nothing listens there. Only RunsController would call it.
+                    // Nothing listens there. Only WorkflowRestartController would call it.
                     beans.registerBean(
                             WorkflowClient.class,
                             () -> WorkflowClient.newInstance(
                                     WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                                             .setTarget("127.0.0.1:1")
                                             .build())));
-                    beans.registerBean(Staff.class, () -> STAFF);
+                    beans.registerBean(OperatorPermissions.class, () -> STAFF);
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })
                 .run(settings().entrySet().stream()
@@ -265,7 +265,7 @@ final class ReviewApiFixture implements AutoCloseable {
     /** Runs the command line against this fixture. {@code home}: a temporary folder. */
     String command(Path home, String operator, Object... arguments) throws IOException {
         Path stack = Files.createDirectories(home.resolve(".cache/stack"));
-        Files.writeString(LoginFile.of(stack), "operator." + operator + "=" + SECRET);
+        Files.writeString(LoginFile.path(stack), "operator." + operator + "=" + SECRET);
         CommandFixture commands = new CommandFixture(home, Map.of("application", "http://127.0.0.1:" + port()));
         try (commands) {
             return Commands.refunds(arguments);
@@ -291,7 +291,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 .register(new Payment(
                         SHOP,
                         "pay-" + name,
-                        new Payment.At("ledger", "default", "w/" + name),
+                        new Payment.ProviderRef("ledger", "default", "w/" + name),
                         new Money(minor, currency)));
         return name;
     }
@@ -333,7 +333,7 @@ final class ReviewApiFixture implements AutoCloseable {
                         Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(
                                 providerRefundId,
-                                new ProviderEvent.About(withOurKey ? providerKey(key) : null, providerRefundId),
+                                new ProviderEvent.RefundRef(withOurKey ? providerKey(key) : null, providerRefundId),
                                 order -> new ProviderOutcome.Succeeded(providerRefundId),
                                 new Reply("ok", amount, "{}"),
                                 new ReportedRefund(
@@ -360,7 +360,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 .claim(new RefundKey(SHOP, key), UUID.randomUUID(), null)
                 .fence();
         new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease)
-                .begin(fence, call, PaymentRead.NONE, 0, order -> "request");
+                .begin(fence, call, PaymentRead.NOT_READ, 0, order -> "request");
         new ForcedWrites(new FencedWrites(transactions, "w", ReviewApiFixture::contract))
                 .review(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");

@@ -143,7 +143,7 @@ class StatementTest {
     @Test
     void refund_whose_lines_are_in_two_batches_is_one_difference() throws SQLException {
         book("far", "succeeded", TEN_EUROS, 2);
-        String between = IntStream.range(0, SettlementFiles.BATCH / 2)
+        String between = IntStream.range(0, SettlementFiles.CHUNK_SIZE / 2)
                 .mapToObj(i -> refund("txn_out" + i, "gap" + i, 2) + "txn_in" + i + ",,refund_failure,re_gap" + i
                         + ",10.00,eur\n")
                 .collect(Collectors.joining());
@@ -262,7 +262,7 @@ class StatementTest {
         long stored = crashAfterFirstLine("stored", 1, "re_left");
         files.markStored(stored);
 
-        fixture.bean(Settlements.class).compareWhatWasLeft();
+        fixture.bean(Settlements.class).resumeInterruptedComparison();
 
         assertThat(differences(stored, "left")).containsExactly("not_in_books open");
         assertThat(count("provider_observations WHERE provider_refund_id = 're_left'"))
@@ -272,8 +272,8 @@ class StatementTest {
     private long crashAfterFirstLine(String text, int lines, String firstId) {
         var content = new SettlementFile.Content(
                 "cards", ACCOUNT, Sha256.hex(text), "stripe", "", lines, ago(11), ago(11), null, null);
-        long id = files.begin(content, "ann").id();
-        files.add(id, 0, List.of(new SettlementLine(2, null, firstId, TEN_EUROS, SettlementLine.Status.SUCCEEDED)));
+        long id = files.beginUpload(content, "ann").id();
+        files.addLines(id, 0, List.of(new SettlementLine(2, null, firstId, TEN_EUROS, SettlementLine.Status.SUCCEEDED)));
         fixture.sql
                 .sql("UPDATE settlement_files SET progress_at = progress_at - INTERVAL 2 MINUTE WHERE id = " + id)
                 .update();

@@ -35,7 +35,7 @@ class ApprovalIT {
     @Test
     void large_refunds_of_both_kinds_of_caller_wait_until_they_are_approved_rejected_or_cancelled() throws Exception {
         STRIPE.capture("pi_large", 90_000, "chf");
-        shop.register("large", new Payment.At("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));
+        shop.register("large", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));
         OrdersCaller.Response overHttp =
                 caller.post("/v1/refunds", "yes", OrdersCaller.refundBody("large", 5_001, "CHF"));
         shop.refunds().request(new NewRefund("no", "large", new Money(5_002, "CHF")));
@@ -43,7 +43,7 @@ class ApprovalIT {
         shop.refunds().request(new NewRefund("small", "large", new Money(5_000, "CHF")));
         shop.awaitState("small", "succeeded");
         assertThat(overHttp.text("pending_reason")).startsWith("held:");
-        assertThat(shop.refunds().status("no").orElseThrow().waitsFor()).contains("held:");
+        assertThat(shop.refunds().status("no").orElseThrow().waitReason()).contains("held:");
         assertThat(shop.attempts("yes")).isEmpty();
 
         OrdersCaller.Response yes = operators.get("/refunds/" + SCOPE + "/yes");

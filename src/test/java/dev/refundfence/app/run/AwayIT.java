@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.app.orders.OrdersCaller;
 import dev.refundfence.app.orders.OrdersCaller.Response;
 import dev.refundfence.services.Stack;
-import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.Owner;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.NamespaceBinding;
 import dev.refundfence.store.operations.Standstills.Cause;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ class AwayIT {
     private static OperatorProbe operators;
 
     @Autowired
-    private DatabaseWatch watch;
+    private FailoverMonitor watch;
 
     @BeforeAll
     static void start() {
@@ -65,7 +65,7 @@ class AwayIT {
     }
 
     private void checkWithoutTemporal() {
-        assertThatThrownBy(watch::check).isInstanceOf(Owner.UnavailableException.class);
+        assertThatThrownBy(watch::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
     }
 
     /** What the database has recorded about losses and doubt. */
@@ -156,7 +156,7 @@ class AwayIT {
 
         awaitPause("ledger");
 
-        assertThat(watch.obstacle()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
+        assertThat(watch.whyCannotSend()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
         stack.temporal().restart();
         lost.adopt();
         lost.endDoubt();

@@ -69,7 +69,7 @@ class BulkheadIT {
 
     @Test
     void a_provider_with_many_webhooks_leaves_connections_to_the_others() throws SQLException {
-        SHOP.register("hooked", new Payment.At("stripe", StripeAccount.NAME, "pi_hooked"), new Money(100, "EUR"));
+        SHOP.register("hooked", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_hooked"), new Money(100, "EUR"));
         String event = """
                 {"id":"evt_hooked%1$d","type":"charge.dispute.created",
                 "data":{"object":{"id":"dp_hooked%1$d","payment_intent":"pi_hooked","status":"needs_response"}}}""";
@@ -96,7 +96,7 @@ class BulkheadIT {
                 5,
                 n -> n % 2 == 0
                         ? RawRequest.call(url, "GET /operator/v1/settlements/999999/statement", password)
-                        : RawRequest.call(url, "GET /desk/close/statement.txt?id=999999", session),
+                        : RawRequest.call(url, "GET /desk/reconciliation/statement.txt?id=999999", session),
                 () -> {
                     assertThat(caller("victim").get("/v1/refunds").status()).isEqualTo(200);
                     assertThat(RawRequest.call(url, "GET /desk/find", colleague))

@@ -84,7 +84,7 @@ class ClosingTheDayIT {
     @Test
     void refund_made_in_the_dashboard_is_booked_and_then_no_difference() throws IOException {
         capture("inreport");
-        STRIPE.refundByHand("pi_inreport", 700);
+        STRIPE.refundInDashboard("pi_inreport", 700);
         Path report = report("inreport", "refund", "-7.00");
 
         SHOP.awaitZero(
@@ -101,7 +101,7 @@ class ClosingTheDayIT {
     private static void capture(String name) {
         STRIPE.capture("pi_" + name, 3000, "eur");
         SHOP.register(
-                "pay-" + name, new Payment.At("stripe", StripeAccount.NAME, "pi_" + name), new Money(3000, "EUR"));
+                "pay-" + name, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + name), new Money(3000, "EUR"));
     }
 
     private Path report(String name, String category, String gross) throws IOException {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.run.Cell.Kind;
 import dev.refundfence.app.run.Cell.Place;
 import dev.refundfence.app.run.CrashRunner.Outcome;
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -53,14 +53,14 @@ class CrashIT {
         observer = new PausePointServer();
         stack = Stack.start(
                 Progress.to(System.out),
-                StackPlan.passing(folder)
+                StackPlan.temporary(folder)
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
                         .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(PausePointServer.program()),
-                DatabaseStart::migrate);
+                        .withProgram(PausePointServer.program()),
+                DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.client().scope());
         watch = new RefundProbe(stack);
         List<Instance> instances = List.of(stack.application(), stack.addApplication());

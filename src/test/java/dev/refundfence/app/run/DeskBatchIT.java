@@ -51,7 +51,7 @@ class DeskBatchIT {
         String declined = tickets.get(20);
         scene.stripe.refuseNext(DeskScene.atStripe(declined), "\"code\":\"account_invalid\"");
         List<String> unfunded = tickets.subList(50, 80);
-        unfunded.forEach(key -> scene.stripe.lackFunds(DeskScene.atStripe(key)));
+        unfunded.forEach(key -> scene.stripe.simulateLowBalance(DeskScene.atStripe(key)));
         String file = HEADER
                 + tickets.stream()
                         .map(key -> "%s;order-%s;stripe;%s;89,50;all;=1+1;EUR\r\n"

@@ -191,7 +191,7 @@ class DeskDayIT {
     @Order(4)
     void returns_orphans_dead_events_and_wrong_records_are_worked_off() {
         scene.stripe.capture("pi_stranger", 500, "eur");
-        scene.stripe.refundByHand("pi_stranger", 500);
+        scene.stripe.refundInDashboard("pi_stranger", 500);
         scene.tell("stranger", "");
         scene.shop.awaitZero("events that wait", scene.shop::waitingEvents);
         scene.sql()

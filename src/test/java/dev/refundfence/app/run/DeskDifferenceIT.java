@@ -30,7 +30,7 @@ class DeskDifferenceIT {
             ecpay.injectFaults(payment, StandIn.Fault.REPLY_IS_LOST);
             scene.shop.register(
                     "order-20377",
-                    new Payment.At("ecpay", ecpay.settings().get("account"), payment),
+                    new Payment.ProviderRef("ecpay", ecpay.settings().get("account"), payment),
                     new Money(400_000, "TWD"));
             scene.shop.refunds().request(new NewRefund(KEY, "order-20377", new Money(150_000, "TWD")));
             Operator first = scene.stack.operators().first();

@@ -180,7 +180,7 @@ class DeskFindIT {
                         Reports.webhooks("ledger", "default", true),
                         new ProviderEvent(
                                 "evt-7735",
-                                new ProviderEvent.About(null, SCRIPT),
+                                new ProviderEvent.RefundRef(null, SCRIPT),
                                 order -> elsewhere.outcome(),
                                 new Reply("succeeded", elsewhere.amount(), "{}"),
                                 elsewhere));

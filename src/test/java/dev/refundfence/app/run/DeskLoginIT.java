@@ -121,8 +121,8 @@ class DeskLoginIT {
             List<Cookie> own = cookies.cookies();
 
             cookies.addCookies(
-                    List.of(planted("desk-session", "x", "/desk/close"), planted("desk-session", "x", "/desk/logout")));
-            assertThat(ann.open("/desk/close/statement.txt?id=1").text()).startsWith("Your browser sent two logins");
+                    List.of(planted("desk-session", "x", "/desk/reconciliation"), planted("desk-session", "x", "/desk/logout")));
+            assertThat(ann.open("/desk/reconciliation/statement.txt?id=1").text()).startsWith("Your browser sent two logins");
             ann.open("/desk/zone").press("Log out");
             cookies.addCookies(own);
             assertThat(ann.open("/desk/zone").text()).contains("Your session has ended.");

@@ -101,7 +101,7 @@ class DeskLookUpIT {
                         "_csrf", ann.page.locator("[name=_csrf]").first().inputValue())))
                 .contains("Choose a provider and a shop");
 
-        ann.open("/desk/ask?payment=pi_lookuplost").follow("Look for a payment at the provider");
+        ann.open("/desk/new-refund?payment=pi_lookuplost").follow("Look for a payment at the provider");
         assertThat(submit(SCOPE, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
     }
 
@@ -144,7 +144,7 @@ class DeskLookUpIT {
     }
 
     private static String lookUp(String id, String shop, String order) {
-        ann.open("/desk/ask/provider").type(ID, id);
+        ann.open("/desk/new-refund/provider").type(ID, id);
         return submit(shop, order);
     }
 
@@ -160,7 +160,7 @@ class DeskLookUpIT {
         return ann.page
                 .request()
                 .post(
-                        scene.stack.applicationUrl() + "/desk/ask/provider",
+                        scene.stack.applicationUrl() + "/desk/new-refund/provider",
                         RequestOptions.create().setForm(form))
                 .text();
     }

@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -65,10 +65,10 @@ class DeskScaleIT {
     @Timeout(1_800)
     static void fill() throws Exception {
         // The sweep would start a workflow for each refund in review.
-        StackPlan plan = StackPlan.passing(Folders.temporary("desk-scale"))
+        StackPlan plan = StackPlan.temporary(Folders.temporary("desk-scale"))
                 .with("REFUNDS_SWEEP_EVERY", "1h")
                 .with("REFUNDS_ADMISSION_TIMEOUT", "1h");
-        stack = Stack.start(Progress.to(System.out), plan, DatabaseStart::migrate);
+        stack = Stack.start(Progress.to(System.out), plan, DatabaseStartup::migrate);
         administrator = stack.database().connectAsAdministrator();
         administrator.setCatalog(stack.applicationSchema().url().replaceAll(".*/|\\?.*", ""));
         // On a busy machine a batch takes longer than the usual time-out.
@@ -218,7 +218,7 @@ class DeskScaleIT {
     @Timeout(600)
     void statement_of_a_day_after_forty_others_is_a_small_page() throws Exception {
         for (int i = 0; i < TRIES; i++) {
-            assertThat(slowPage("/desk/close/statement?id=1")).contains("differences are open", "Another amount");
+            assertThat(slowPage("/desk/reconciliation/statement?id=1")).contains("differences are open", "Another amount");
         }
     }
 

@@ -60,7 +60,7 @@ final class DeskScene implements AutoCloseable {
         stripe.capture(atStripe(key), amount.minor() * 2, amount.currency().toLowerCase(Locale.ROOT));
         shop.register(
                 "pay-" + key,
-                new Payment.At("stripe", StripeAccount.NAME, atStripe(key)),
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, atStripe(key)),
                 new Money(amount.minor() * 2, amount.currency()));
         assertThat(shop.refunds().request(new NewRefund(key, "pay-" + key, amount, reason, Map.of())))
                 .isEqualTo(new Acceptance.Accepted());
@@ -68,7 +68,7 @@ final class DeskScene implements AutoCloseable {
 
     /** Paid as ordered, but Stripe names one minor unit more until {@link #rightAmount}. */
     void wrongAmount(String key, Money amount, String reason) {
-        stripe.overstate(atStripe(key), 1);
+        stripe.overstateRefunds(atStripe(key), 1);
         ask(key, amount, reason);
         // The look-up of the outflow changes the version that a decision names.
         shop.await(
@@ -83,7 +83,7 @@ final class DeskScene implements AutoCloseable {
     }
 
     void rightAmount(String key) {
-        stripe.overstate(atStripe(key), 0);
+        stripe.overstateRefunds(atStripe(key), 0);
     }
 
     /** Stopped before its send, because the same amount was refunded in Stripe's dashboard meanwhile. */
@@ -91,7 +91,7 @@ final class DeskScene implements AutoCloseable {
         shop.allowSendsTo("stripe", false);
         try {
             ask(key, amount, "Never arrived");
-            stripe.refundByHand(atStripe(key), amount.minor());
+            stripe.refundInDashboard(atStripe(key), amount.minor());
         } finally {
             shop.allowSendsTo("stripe", true);
         }

@@ -92,7 +92,7 @@ class DisputesIT {
 
     private static void takes(String payment) {
         STRIPE.capture("pi_" + payment, 10_000, "eur");
-        SHOP.register(payment, new Payment.At("stripe", StripeAccount.NAME, "pi_" + payment), new Money(10_000, "EUR"));
+        SHOP.register(payment, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment), new Money(10_000, "EUR"));
     }
 
     private static void tell(String change, String payment, String status, long amount) {

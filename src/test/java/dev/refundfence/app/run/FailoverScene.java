@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.HttpRefundClient;
@@ -79,12 +79,12 @@ final class FailoverScene implements AutoCloseable {
         this.temporal = temporal;
         balancer = temporal == null ? null : new Router(temporal.port(0), Duration.ZERO);
         schema = primary.createSchema("refunds", router.port());
-        schema.migrate(DatabaseStart::migrate);
+        schema.migrate(DatabaseStartup::migrate);
         primary.run(grants);
         stripe.observe((request, reply) -> stripe.forgetKeys());
         stack = Stack.start(
                 Progress.to(System.out),
-                StripeAccount.at(stripe, StackPlan.passing(Folders.temporary("refunds-failover")))
+                StripeAccount.at(stripe, StackPlan.temporary(Folders.temporary("refunds-failover")))
                         .with(balancer == null ? Map.of() : Map.of("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port()))
                         .with("REFUNDS_DB_URL", schema.url())
                         .with("REFUNDS_DB_USER", schema.user())
@@ -92,7 +92,7 @@ final class FailoverScene implements AutoCloseable {
                         .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAX_IN_FLIGHT", "20s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s"),
-                DatabaseStart::migrate);
+                DatabaseStartup::migrate);
         http = new HttpRefundClient(
                 URI.create(stack.applicationUrl()),
                 stack.client().scope(),

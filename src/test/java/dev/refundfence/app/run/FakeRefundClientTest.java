@@ -44,7 +44,7 @@ class FakeRefundClientTest extends RefundClientSuite {
 
     @Override
     void comeBack(String key) {
-        fake.comeBack(key);
+        fake.returnRefund(key);
     }
 
     @Override

@@ -122,7 +122,7 @@ record FaultyLedger(String scope, RestClient http) {
     /** The refund's provider key. */
     String keyOf(String operationKey) {
         RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
-        return ProviderKey.of(key, ProviderKey.MAX_LENGTH).value();
+        return ProviderKey.derive(key, ProviderKey.MAX_LENGTH).value();
     }
 
     private static Map<String, Object> fault(String line, String key) {

@@ -38,7 +38,7 @@ class GapAfterFailoverIT {
     void a_dashboard_refund_whose_webhook_was_lost_is_not_paid_again() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         Runnable restore = purchase.rows().backUp();
-        purchase.fake().refundByHand(purchase.id(), 3_000);
+        purchase.fake().refundInDashboard(purchase.id(), 3_000);
         String webhook = purchase.lastEvent();
         purchase.deliver(webhook);
         failOver(restore, purchase);
@@ -83,7 +83,7 @@ class GapAfterFailoverIT {
         refund(purchase, "comes-back");
         Runnable restore = purchase.rows().backUp();
         String beforeTheLoss = verify();
-        purchase.fake().giveBack(purchase.id());
+        purchase.fake().returnRefunds(purchase.id());
         String refundFailed = purchase.lastEvent();
         purchase.deliver(refundFailed);
         failOver(restore, purchase);

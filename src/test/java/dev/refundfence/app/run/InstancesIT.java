@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Instance;
@@ -36,10 +36,10 @@ class InstancesIT {
     static void start() {
         stack = Stack.start(
                 Progress.to(System.out),
-                StackPlan.passing(folder)
+                StackPlan.temporary(folder)
                         // A ledger that is slow on a busy machine must not cause time-outs.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "9s"),
-                DatabaseStart::migrate);
+                DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.client().scope());
         instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);

@@ -2,12 +2,12 @@ package dev.refundfence.app.run;
 
 import dev.refundfence.core.Worded;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +130,7 @@ final class Invariants {
         boolean isInTheTable() {
             return RefundTransitions.rows().stream()
                     .anyMatch(row -> row.from() == (from == null ? null : RefundState.of(from))
-                            && row.cause() == Worded.parse(Cause.class, cause)
+                            && row.cause() == Worded.parse(TransitionCause.class, cause)
                             && row.to() == RefundState.of(to));
         }
     }
@@ -231,8 +231,8 @@ final class Invariants {
     }
 
     private List<String> differences() {
-        return new BookAudit(new Transactions(refunds))
-                .differences().stream().map(Object::toString).toList();
+        return new ConsistencyCheck(new Transactions(refunds))
+                .findInconsistencies().stream().map(Object::toString).toList();
     }
 
     /**

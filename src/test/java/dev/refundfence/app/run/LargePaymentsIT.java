@@ -70,7 +70,7 @@ class LargePaymentsIT {
 
     private static Purchase withDashboardRefunds(int count) {
         Purchase purchase = Purchase.at("stripe");
-        IntStream.range(0, count).forEach(any -> STRIPE.refundByHand(purchase.id(), 10));
+        IntStream.range(0, count).forEach(any -> STRIPE.refundInDashboard(purchase.id(), 10));
         return purchase;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.settlement.SampleFormat;
 import dev.refundfence.app.settlement.SeededDay;
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -42,7 +42,7 @@ class LargeSettlementIT {
     @BeforeAll
     static void start() {
         // This variable overrides the command line.
-        StackPlan plan = StackPlan.passing(FOLDER.resolve("stack"))
+        StackPlan plan = StackPlan.temporary(FOLDER.resolve("stack"))
                 .with("_JAVA_OPTIONS", "-Xmx256m -Xmn64m -XX:+ExitOnOutOfMemoryError");
         for (String provider : List.of("STRIPE", "ADYEN", "PAYPAL", "LARGE")) {
             String key = "REFUNDS_PROVIDERS_" + provider + "_";
@@ -56,7 +56,7 @@ class LargeSettlementIT {
                             key + "SETTLEMENT_FORMAT",
                             provider.equals("LARGE") ? "stripe" : provider.toLowerCase(Locale.ROOT));
         }
-        stack = Stack.start(Progress.to(System.out), plan, DatabaseStart::migrate);
+        stack = Stack.start(Progress.to(System.out), plan, DatabaseStartup::migrate);
     }
 
     @AfterAll

@@ -61,13 +61,13 @@ class LateWorkerIT {
     void a_worker_that_stalls_after_its_send_cannot_write_and_its_reply_is_kept_as_evidence() {
         ProviderGateway ledger = providers.get("ledger");
         Held held = claimed();
-        var begun = (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NONE, 0, ledger::render);
+        var begun = (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, ledger::render);
         ProviderGateway.ProviderResult reply = ledger.send(begun.order(), begun.sending());
 
         forceTakeoverAndAwaitSuccess(held);
         var result = new CallResult(held.key(), held.fence(), NextAction.SEND, reply.outcome(), reply.reply());
 
-        assertThat(calls.store(result)).isEqualTo(FencedCalls.Stored.LATE);
+        assertThat(calls.store(result)).isEqualTo(FencedCalls.StoreOutcome.LATE);
         assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }
@@ -78,7 +78,7 @@ class LateWorkerIT {
 
         forceTakeoverAndAwaitSuccess(held);
 
-        assertThat(calls.begin(held.fence(), NextAction.SEND, PaymentRead.NONE, 0, providers.get("ledger")::render))
+        assertThat(calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, providers.get("ledger")::render))
                 .isInstanceOf(BeginAnswer.Superseded.class);
         assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);

@@ -122,7 +122,7 @@ class LossyFailoverIT {
     void failover_while_no_instance_runs_lets_one_start_and_accept() {
         scene.stack.application().stop();
         replica.close();
-        replica.forgetIdentity();
+        replica.resetServerUuid();
         replica.start();
 
         scene.stack.application().start();

@@ -1,11 +1,11 @@
 package dev.refundfence.app.run;
 
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import java.time.Duration;
 import java.util.List;
@@ -43,15 +43,15 @@ record LostCommits(SchemaAccess schema) {
     /** An operator adopts the database as it is. */
     void adopt() {
         try (var pool = Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "adopt", 1)) {
-            var watch = new DatabaseWatch(
+            var watch = new FailoverMonitor(
                     new Transactions(pool),
-                    new InMemoryRegistry(),
-                    new DatabaseWatch.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false));
+                    new InMemoryBindingStore(),
+                    new FailoverMonitor.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false));
             watch.check();
             JdbcClient.create(Invariants.asOwner(schema))
                     .sql("UPDATE database_identity SET server = 'restored'")
                     .update();
-            watch.adopt(new ProviderControl.By("ann", "the replica was behind"), true);
+            watch.adopt(new ProviderControl.AuditInfo("ann", "the replica was behind"), true);
         }
     }
 

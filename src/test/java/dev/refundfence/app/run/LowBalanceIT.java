@@ -39,7 +39,7 @@ class LowBalanceIT {
                 .mapToObj(number -> RefusalScene.at(SHOP, "adyen", "ticket-" + number, 4_500))
                 .toList();
         List<RefusalScene> rest = tickets.subList(3, 8);
-        rest.forEach(ticket -> ticket.fake().lackFunds(ticket.id()));
+        rest.forEach(ticket -> ticket.fake().simulateLowBalance(ticket.id()));
         tickets.forEach(RefusalScene::ask);
         for (RefusalScene ticket : tickets) {
             ticket.deliverEvent(1);
@@ -137,7 +137,7 @@ class LowBalanceIT {
 
     private static RefusalScene unfunded(String provider, String name, long minor) {
         RefusalScene scene = RefusalScene.at(SHOP, provider, name, minor);
-        scene.fake().lackFunds(scene.id());
+        scene.fake().simulateLowBalance(scene.id());
         scene.ask();
         return scene;
     }
@@ -145,7 +145,7 @@ class LowBalanceIT {
     private static RefusalScene acceptedByStripe(String status) {
         RefusalScene scene = RefusalScene.at(SHOP, "stripe", "stripe-" + status, 1_000);
         SharedStack.STRIPE.setInitialStatus(scene.id(), status);
-        SharedStack.STRIPE.giveReason(scene.id(), "insufficient_funds");
+        SharedStack.STRIPE.setRefundReason(scene.id(), "insufficient_funds");
         scene.ask();
         return scene;
     }

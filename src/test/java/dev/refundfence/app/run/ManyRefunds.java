@@ -65,7 +65,7 @@ final class ManyRefunds {
                 REPEAT('e', 500), REPEAT('r', 500), 'ann', created_at, 'bob', created_at, created_at
             @jobs AND id % 100 = 50""", """
             INSERT INTO operator_actions (operator, action, scope, operation_key, amount_minor, currency, reason, at)
-            SELECT 'cy', 'ask', scope, operation_key, amount_minor, currency, reason, created_at @jobs AND id % 100 = 13""", """
+            SELECT 'cy', 'request_refund', scope, operation_key, amount_minor, currency, reason, created_at @jobs AND id % 100 = 13""", """
             INSERT INTO operator_actions (operator, action, scope, operation_key, amount_minor, currency, detail, reason, evidence, at)
             SELECT who, did, scope, operation_key, amount_minor, currency, 'send_again', REPEAT('r', 500), REPEAT('e', 500), created_at
             FROM (SELECT 'ann' AS who, 'propose_resolution' AS did UNION SELECT 'bob', 'approve_resolution') steps,

@@ -130,7 +130,7 @@ class MoneyBetweenKeysIT {
     @Test
     void a_dashboard_refund_that_was_booked_as_ours_with_another_amount_can_come_back() {
         PaymentScene payment = captured("assigned", 10_000, "EUR");
-        STRIPE.refundByHand(payment.atStripe(), 2_500);
+        STRIPE.refundInDashboard(payment.atStripe(), 2_500);
         payment.refund(3_000, "manual_review");
         payment.awaitRest();
         String id = OPERATORS
@@ -235,7 +235,7 @@ class MoneyBetweenKeysIT {
                 payment.atStripe(),
                 disputed
                         ? () -> STRIPE.dispute(payment.atStripe(), "lost")
-                        : () -> STRIPE.refundByHand(payment.atStripe(), 5_600));
+                        : () -> STRIPE.refundInDashboard(payment.atStripe(), 5_600));
 
         payment.refund(5_600, "failed");
         payment.awaitRest();
@@ -251,7 +251,7 @@ class MoneyBetweenKeysIT {
     @Test
     void the_released_rest_of_a_partial_capture_is_no_refund() {
         PaymentScene payment = registered(scene("partial", 9_000, "EUR"));
-        STRIPE.capturePart(payment.atStripe(), 9_000, 16_000, "eur");
+        STRIPE.capturePartWithRestAsRefund(payment.atStripe(), 9_000, 16_000, "eur");
 
         payment.tell("refund.created");
         payment.awaitRest();

@@ -76,7 +76,7 @@ public class NexusIT {
             try {
                 Refund refund = refunds.await("kept", java.time.Duration.ofDays(30));
                 heard.add(refund.state() + " " + refund.moved() + " "
-                        + refund.order().reason());
+                        + refund.request().reason());
             } catch (TimeoutException open) {
                 heard.add(open);
             }
@@ -115,7 +115,7 @@ public class NexusIT {
                     .isEqualTo(
                             "[Registered[], Accepted[], true, refused, CANCELLED, Accepted[], SUCCEEDED 30.00 EUR null]");
             assertThat(shop.movedAtLedger("far")).containsExactly(3_000L);
-            assertThat(shop.refunds().status("kept").orElseThrow().order().reason())
+            assertThat(shop.refunds().status("kept").orElseThrow().request().reason())
                     .isEqualTo("Miller");
         } finally {
             shop.allowSends(true);

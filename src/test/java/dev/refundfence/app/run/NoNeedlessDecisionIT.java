@@ -87,7 +87,7 @@ class NoNeedlessDecisionIT {
     }
 
     private static void refundInDashboard(Purchase purchase) throws InterruptedException {
-        purchase.fake().refundByHand(purchase.id(), 3_000);
+        purchase.fake().refundInDashboard(purchase.id(), 3_000);
         // A subscription's refunds cannot be listed. No look-up of ours can answer, and only the webhook tells of
         // support's refund.
         if (purchase.fake() instanceof StandInPayPal payPal) {

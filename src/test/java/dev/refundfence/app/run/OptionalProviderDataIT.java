@@ -51,7 +51,7 @@ class OptionalProviderDataIT {
     void a_dashboard_refund_of_a_subscription_is_shown_in_the_review_of_the_same_amount() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
-        PAYPAL.refundByHand(sale, 3_000);
+        PAYPAL.refundInDashboard(sale, 3_000);
         assertThat(deliver(PAYPAL.events().getLast())).isEqualTo(204);
 
         String same = ask(sale, 3_000);
@@ -92,7 +92,7 @@ class OptionalProviderDataIT {
     void a_total_above_our_records_opens_a_case_until_the_missing_refund_is_reported() throws InterruptedException {
         String sale = subscription();
         SHOP.awaitState(ask(sale, 1_000), "succeeded");
-        PAYPAL.refundByHand(sale, 2_000);
+        PAYPAL.refundInDashboard(sale, 2_000);
         String lateEvent = PAYPAL.events().getLast();
 
         String second = ask(sale, 3_000);
@@ -140,7 +140,7 @@ class OptionalProviderDataIT {
         String id = ecpay.paymentId(PAYMENTS.incrementAndGet());
         ecpay.capture(id, 100_000, "TWD");
         SHOP.register(
-                "no-gwsr", new Payment.At("ecpay", ecpay.settings().get("account"), id), new Money(100_000, "TWD"));
+                "no-gwsr", new Payment.ProviderRef("ecpay", ecpay.settings().get("account"), id), new Money(100_000, "TWD"));
 
         SHOP.refunds().request(new NewRefund("no-gwsr", "no-gwsr", new Money(30_000, "TWD")));
 
@@ -152,7 +152,7 @@ class OptionalProviderDataIT {
     private static String subscription() {
         String sale = PAYPAL.paymentId(PAYMENTS.incrementAndGet());
         PAYPAL.captureSale(sale, 9_000, "EUR");
-        SHOP.register(sale, new Payment.At("paypal", PAYPAL.settings().get("account"), sale), new Money(9_000, "EUR"));
+        SHOP.register(sale, new Payment.ProviderRef("paypal", PAYPAL.settings().get("account"), sale), new Money(9_000, "EUR"));
         return sale;
     }
 

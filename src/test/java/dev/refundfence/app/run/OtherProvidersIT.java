@@ -50,7 +50,7 @@ class OtherProvidersIT {
             standIn.capture(scene.id, 10_000, "EUR");
             shop.register(
                     name,
-                    new Payment.At(provider, standIn.settings().get("account"), scene.id),
+                    new Payment.ProviderRef(provider, standIn.settings().get("account"), scene.id),
                     new Money(10_000, "EUR"));
             return scene;
         }
@@ -128,7 +128,7 @@ class OtherProvidersIT {
         scene.ask(order);
         shop.awaitAttempt(order, "send pending");
         String success = scene.lastEvent();
-        scene.standIn().giveBack(scene.id);
+        scene.standIn().returnRefunds(scene.id);
         String failure = scene.lastEvent();
 
         if (order.equals("both-unread")) {
@@ -156,7 +156,7 @@ class OtherProvidersIT {
         String success = scene.lastEvent();
         scene.tell(success);
         shop.awaitState(scene.name, "succeeded");
-        scene.standIn().giveBack(scene.id);
+        scene.standIn().returnRefunds(scene.id);
         scene.tell(scene.lastEvent());
         shop.awaitState(scene.name, "returned");
 
@@ -180,7 +180,7 @@ class OtherProvidersIT {
         var adyen = (StandInAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
         early.tell(adyen.event("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
-        shop.register(early.name, new Payment.At("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
+        shop.register(early.name, new Payment.ProviderRef("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
         Scene partly = Scene.at("adyen", "partly");
         partly.tell(adyen.event("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
         partly.tell(aMinuteLater(
@@ -250,7 +250,7 @@ class OtherProvidersIT {
         shop.awaitAttempt(scene.name, "send pending");
         scene.tell(scene.lastEvent());
         shop.awaitState(scene.name, "succeeded");
-        String key = ProviderKey.of(new RefundKey(new Scope(SCOPE), new OperationKey(scene.name)), 52)
+        String key = ProviderKey.derive(new RefundKey(new Scope(SCOPE), new OperationKey(scene.name)), 52)
                 .value();
 
         scene.tell(((StandInAdyen) scene.standIn())
@@ -264,7 +264,7 @@ class OtherProvidersIT {
     @Test
     void at_adyen_a_reversal_under_a_key_that_a_failover_has_lost_stops_the_payment() throws InterruptedException {
         Scene scene = Scene.at("adyen", "lost-key");
-        String key = ProviderKey.of(new RefundKey(new Scope(SCOPE), new OperationKey(scene.name)), 52)
+        String key = ProviderKey.derive(new RefundKey(new Scope(SCOPE), new OperationKey(scene.name)), 52)
                 .value();
 
         scene.tell(((StandInAdyen) scene.standIn())
@@ -285,11 +285,11 @@ class OtherProvidersIT {
     void at_adyen_webhooks_alone_settle_a_refund_from_the_dashboard() throws InterruptedException {
         Scene scene = Scene.at("adyen", "by-hand");
 
-        scene.standIn().refundByHand(scene.id, 2_000);
+        scene.standIn().refundInDashboard(scene.id, 2_000);
         scene.tell(scene.lastEvent());
         assertThat(scene.outside()).isEqualTo(2_000);
 
-        scene.standIn().giveBack(scene.id);
+        scene.standIn().returnRefunds(scene.id);
         scene.tell(scene.lastEvent());
         assertThat(scene.outside()).isZero();
     }
@@ -341,7 +341,7 @@ class OtherProvidersIT {
         Scene scene = Scene.at("paypal", "token");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
-        scene.standIn().passTime(Duration.ofHours(10));
+        scene.standIn().advanceClock(Duration.ofHours(10));
         scene.ask("token-2");
         shop.awaitState("token-2", "succeeded");
 
@@ -368,7 +368,7 @@ class OtherProvidersIT {
         mollie.beforeAnswering(scene.id, () -> {
             // The worst case: no list shows the refund, and Mollie has forgotten both the key and the duplicate.
             mollie.hideRefunds(scene.id, Integer.MAX_VALUE);
-            mollie.passTime(Duration.ofMinutes(61));
+            mollie.advanceClock(Duration.ofMinutes(61));
             shop.backdateSends(scene.name, "61 MINUTE");
         });
 
@@ -395,7 +395,7 @@ class OtherProvidersIT {
                 "a wait of an hour",
                 "equal-2",
                 () -> shop.updates.sql(due).param(SCOPE).query(Long.class).single() == 1);
-        scene.standIn().passTime(Duration.ofHours(1));
+        scene.standIn().advanceClock(Duration.ofHours(1));
         shop.updates
                 .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(), not_before = NULL"
                         + " WHERE scope = ? AND operation_key = 'equal-2'")

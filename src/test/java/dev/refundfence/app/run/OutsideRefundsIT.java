@@ -31,7 +31,7 @@ class OutsideRefundsIT {
     @Test
     void what_was_refunded_by_hand_is_not_refunded_again_without_a_word_and_is_refundable_once_it_comes_back() {
         takes("dashboard");
-        STRIPE.refundByHand("pi_dashboard", 3_000);
+        STRIPE.refundInDashboard("pi_dashboard", 3_000);
         tell("refund.created", "dashboard");
         assertThat(payment("dashboard").path("refundable_minor").asLong()).isEqualTo(7_000);
 
@@ -63,7 +63,7 @@ class OutsideRefundsIT {
     void a_refund_that_only_a_listing_shows_stops_the_resend() {
         takes("listed");
         STRIPE.beforeAnswering("pi_listed", () -> {
-            STRIPE.refundByHand("pi_listed", 2_000);
+            STRIPE.refundInDashboard("pi_listed", 2_000);
             SHOP.backdateSends("listed", "2 HOUR");
         });
         STRIPE.injectFaults("pi_listed", StandIn.Fault.REQUEST_IS_LOST);
@@ -95,7 +95,7 @@ class OutsideRefundsIT {
 
     private static void takes(String payment) {
         STRIPE.capture("pi_" + payment, 10_000, "eur");
-        SHOP.register(payment, new Payment.At("stripe", StripeAccount.NAME, "pi_" + payment), new Money(10_000, "EUR"));
+        SHOP.register(payment, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment), new Money(10_000, "EUR"));
     }
 
     private static void tell(String type, String payment) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
@@ -46,10 +46,10 @@ class PackagedJarIT {
     static void start() throws IOException {
         receiver = Receiver.open();
         Path folder = Folders.temporary("refunds-packaged");
-        StackPlan plan = PAPER.install(folder, StackPlan.passing(folder.resolve("stack")))
+        StackPlan plan = PAPER.install(folder, StackPlan.temporary(folder.resolve("stack")))
                 .with("REFUNDS_CLIENTS_SHOP_EVENTS_URL", "" + receiver.address())
                 .with("REFUNDS_CLIENTS_SHOP_EVENTS_SECRET", Receiver.SECRET);
-        stack = Stack.start(Progress.to(System.out), plan, DatabaseStart::migrate);
+        stack = Stack.start(Progress.to(System.out), plan, DatabaseStartup::migrate);
     }
 
     @Test
@@ -58,7 +58,7 @@ class PackagedJarIT {
             var caller = new OrdersCaller(
                     stack.applicationUrl(), StackClient.SCOPE, stack.client().secret());
             for (String key : KEYS) {
-                shop.register(key, new Payment.At("paper", "default", key), new Money(5_000, "EUR"));
+                shop.register(key, new Payment.ProviderRef("paper", "default", key), new Money(5_000, "EUR"));
                 caller.post("/v1/refunds", key, OrdersCaller.refundBody(key, 1_500, "EUR"));
             }
             KEYS.forEach(key -> shop.awaitState(key, "succeeded"));

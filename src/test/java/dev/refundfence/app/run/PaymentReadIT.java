@@ -68,7 +68,7 @@ class PaymentReadIT {
     @Test
     void the_events_of_a_seller_or_of_the_other_mode_are_not_listed() {
         STRIPE.capture("pi_ofseller", 3_000, "eur");
-        STRIPE.refundByHand("pi_ofseller", 3_000);
+        STRIPE.refundInDashboard("pi_ofseller", 3_000);
         long orphans = SHOP.observationsOfNoRefund();
 
         for (String field : List.of("\"account\":\"acct_seller\"", "\"livemode\":true")) {
@@ -83,7 +83,7 @@ class PaymentReadIT {
     @Test
     void a_refund_from_before_the_registration_is_found() {
         STRIPE.capture("pi_earlier", 10_000, "eur");
-        STRIPE.refundByHand("pi_earlier", 3_000);
+        STRIPE.refundInDashboard("pi_earlier", 3_000);
 
         assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review refunded_outside, moved [3000]");
         assertThat(caller.get("/v1/payments/earlier").text("outside_minor")).isEqualTo("3000");

@@ -91,7 +91,7 @@ class ProvidersWordCountsIT {
     @Test
     void a_dashboard_refund_on_the_account_ends_the_declaration_that_nobody_else_refunds() {
         Purchase earlier = Purchase.at("linepay");
-        earlier.fake().refundByHand(earlier.id(), 500);
+        earlier.fake().refundInDashboard(earlier.id(), 500);
         earlier.ask("any", 2_000);
         earlier.awaitDecision("any");
         assertThat(earlier.payment().text("outside_minor")).isEqualTo("500");
@@ -100,7 +100,7 @@ class ProvidersWordCountsIT {
         Purchase purchase = Purchase.at("linepay");
         StandIn linePay = purchase.fake();
         linePay.injectFaults(purchase.id(), StandIn.Fault.REQUEST_IS_LOST);
-        linePay.beforeAnswering(purchase.id(), () -> linePay.refundByHand(purchase.id(), 3_000));
+        linePay.beforeAnswering(purchase.id(), () -> linePay.refundInDashboard(purchase.id(), 3_000));
         purchase.ask("ours", 3_000);
 
         assertThat(purchase.awaitDecision("ours"))

@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -46,8 +46,8 @@ class RateLimitIT {
     void start() {
         stack = Stack.start(
                 Progress.to(System.out),
-                StackPlan.passing(folder).with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + LIMIT),
-                DatabaseStart::migrate);
+                StackPlan.temporary(folder).with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + LIMIT),
+                DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.client().scope());
         instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);

@@ -82,7 +82,7 @@ class RealCasesIT {
 
     @Test
     void money_that_moved_in_another_currency_is_shown_and_booked_as_it_moved() {
-        STRIPE.refundIn("pi_rupees", "inr");
+        STRIPE.showRefundsInCurrency("pi_rupees", "inr");
         refund("rupees", "manual_review");
         OPERATORS.awaitRest(SHOP, SCOPE, "rupees");
         String id = caller.get("/v1/refunds/rupees/history")
@@ -217,7 +217,7 @@ class RealCasesIT {
 
     private static void takes(String payment) {
         STRIPE.capture("pi_" + payment, 3000, "eur");
-        SHOP.register(payment, new Payment.At("stripe", StripeAccount.NAME, "pi_" + payment), new Money(3000, "EUR"));
+        SHOP.register(payment, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment), new Money(3000, "EUR"));
     }
 
     private static void refund(String key, String until) {

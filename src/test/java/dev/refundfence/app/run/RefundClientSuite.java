@@ -92,7 +92,7 @@ abstract class RefundClientSuite {
 
     @Test
     void a_payment_has_one_id_and_an_id_one_payment() {
-        assertThat(refunds.register(payment)).isEqualTo(new Registration.Same());
+        assertThat(refunds.register(payment)).isEqualTo(new Registration.AlreadyRegistered());
         assertThat(List.of(
                         refunds.register(new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100))),
                         refunds.register(new NewPayment(id + 2, "ledger", payment.providerPaymentId(), euros(100)))))
@@ -106,7 +106,7 @@ abstract class RefundClientSuite {
         var both = new NewPayment(id + 2, "ledger", first.providerPaymentId(), euros(100));
         refunds.register(first);
 
-        assertThat(List.of(refunds.register(both), refunds.register(first))).containsOnly(new Registration.Same());
+        assertThat(List.of(refunds.register(both), refunds.register(first))).containsOnly(new Registration.AlreadyRegistered());
 
         assertThat(refusal(new NewRefund(id, first, euros(101)))).isEqualTo("exceeds_refundable");
         assertThat(refunds.request(new NewRefund(id + 2, first, euros(100)))).isEqualTo(new Acceptance.Accepted());
@@ -124,7 +124,7 @@ abstract class RefundClientSuite {
         assertThat(refunds.register(wrong)).hasFieldOrPropertyWithValue("code", "history_invalid");
         assertThat(refusal(new NewRefund(id, wrong, euros(30)))).isEqualTo("history_invalid");
         assertThat(refunds.request(new NewRefund(id, right, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
-        assertThat(refunds.register(right)).isEqualTo(new Registration.Same());
+        assertThat(refunds.register(right)).isEqualTo(new Registration.AlreadyRegistered());
 
         assertThat(refunds.await(id, PATIENCE))
                 .extracting(Refund::state, Refund::moved)
@@ -148,7 +148,7 @@ abstract class RefundClientSuite {
         assertThat(refunds.request(new NewRefund(id + 2, underOwnId, euros(70))))
                 .isEqualTo(new Acceptance.Accepted());
 
-        assertThat(refunds.await(id + 2, PATIENCE).order().paymentId()).isEqualTo(intent);
+        assertThat(refunds.await(id + 2, PATIENCE).request().paymentId()).isEqualTo(intent);
         assertThat(paidAtStripe()).containsExactly(3_000L, 7_000L);
     }
 

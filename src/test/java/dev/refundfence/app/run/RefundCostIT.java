@@ -244,7 +244,7 @@ class RefundCostIT {
     private static void copyFirstRefund(String provider, String payment, int copies, String sum) {
         List<String> ids = IntStream.range(0, copies).mapToObj(i -> payment + i).toList();
         if (provider.equals("stripe")) {
-            ids.forEach(any -> STRIPE.refundByHand("pi_" + payment, AMOUNT));
+            ids.forEach(any -> STRIPE.refundInDashboard("pi_" + payment, AMOUNT));
             ids = STRIPE.refundIds("pi_" + payment).subList(1, copies + 1);
         }
         String each = "JSON_TABLE(?, '$[*]' COLUMNS (id VARCHAR(128) PATH '$')) AS copy";

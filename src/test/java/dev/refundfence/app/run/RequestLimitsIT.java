@@ -75,7 +75,7 @@ class RequestLimitsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"POST /desk/close/file", "POST /desk/batches/upload"})
+    @ValueSource(strings = {"POST /desk/reconciliation/file", "POST /desk/batches/upload"})
     void a_viewers_upload_is_refused_before_it_is_read(String call) {
         String session = RawRequest.session(URL, SharedStack.VIEWER);
 

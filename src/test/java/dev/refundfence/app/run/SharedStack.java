@@ -1,6 +1,6 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Receiver;
@@ -76,7 +76,7 @@ final class SharedStack {
         }
         STACK = Stack.startWithoutApplication(
                 Progress.to(System.out),
-                StripeAccount.at(STRIPE, StackPlan.passing(FOLDER))
+                StripeAccount.at(STRIPE, StackPlan.temporary(FOLDER))
                         .with(others)
                         .with(
                                 "SPRING_APPLICATION_JSON",
@@ -138,7 +138,7 @@ final class SharedStack {
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
                         .with("REFUNDS_CLIENTS_SHOP_EVENTS_URL", "" + RECEIVER.address())
                         .with("REFUNDS_CLIENTS_SHOP_EVENTS_SECRET", Receiver.SECRET),
-                DatabaseStart::migrate);
+                DatabaseStartup::migrate);
     }
 
     private SharedStack() {}

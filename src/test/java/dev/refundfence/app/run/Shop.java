@@ -15,8 +15,8 @@ import dev.refundfence.store.database.DatabaseLogin;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.PaymentIntake;
-import dev.refundfence.store.operations.BookAudit;
-import dev.refundfence.store.operations.BookAudit.BookDifference;
+import dev.refundfence.store.operations.ConsistencyCheck;
+import dev.refundfence.store.operations.ConsistencyCheck.Inconsistency;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
@@ -94,12 +94,12 @@ final class Shop implements AutoCloseable {
         captureAtLedger(payment, capturedMinor, currency);
         register(
                 payment,
-                new Payment.At(provider, "default", "wallet-" + payment + "/" + payment),
+                new Payment.ProviderRef(provider, "default", "wallet-" + payment + "/" + payment),
                 new Money(capturedMinor, currency));
     }
 
     /** Registers a payment that was captured elsewhere. */
-    void register(String payment, Payment.At where, Money captured) {
+    void register(String payment, Payment.ProviderRef where, Money captured) {
         new PaymentIntake(new Transactions(pool)).register(new Payment(new Scope(scope), payment, where, captured));
     }
 
@@ -226,8 +226,8 @@ final class Shop implements AutoCloseable {
     }
 
     /** The inconsistencies in our records. */
-    List<BookDifference> differences() {
-        return new BookAudit(new Transactions(pool)).differences();
+    List<Inconsistency> differences() {
+        return new ConsistencyCheck(new Transactions(pool)).findInconsistencies();
     }
 
     /** The refund's observations in the order of storing, each as {@code event succeeded}. */

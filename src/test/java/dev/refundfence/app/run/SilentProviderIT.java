@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
@@ -58,10 +58,10 @@ class SilentProviderIT {
         observer = new PausePointServer();
         stack = Stack.start(
                 Progress.to(System.out),
-                StripeAccount.at(stripe, StackPlan.passing(folder))
+                StripeAccount.at(stripe, StackPlan.temporary(folder))
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(PausePointServer.program()),
-                DatabaseStart::migrate);
+                        .withProgram(PausePointServer.program()),
+                DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.client().scope());
     }
 
@@ -77,7 +77,7 @@ class SilentProviderIT {
     @Test
     void refunds_of_one_provider_close_while_all_calls_to_another_hang() throws InterruptedException {
         stripe.capture("pi_silent", SILENT, "eur");
-        shop.register("silent", new Payment.At("stripe", StripeAccount.NAME, "pi_silent"), new Money(SILENT, "EUR"));
+        shop.register("silent", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_silent"), new Money(SILENT, "EUR"));
         shop.capture("other", OTHERS, "EUR");
         observer.respondWith(this::silence);
 
@@ -95,7 +95,7 @@ class SilentProviderIT {
 
     /** Holds each call to the silent provider just before its first byte, where no time-out ends it. */
     private String silence(PausePointServer.Arrival arrival) throws InterruptedException {
-        if (arrival.refund().contains("/silent-") && arrival.point().equals("CALL_LEAVING")) {
+        if (arrival.refund().contains("/silent-") && arrival.point().equals("BEFORE_REQUEST")) {
             hanging.countDown();
             speaks.await();
         }

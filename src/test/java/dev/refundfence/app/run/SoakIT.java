@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -51,7 +51,7 @@ class SoakIT {
         observer.respondWith(SoakIT::takesItsTime);
         stack = Stack.start(
                 Progress.to(System.out),
-                StackPlan.passing(folder)
+                StackPlan.temporary(folder)
                         .with("REFUNDS_LEASE", "15s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
@@ -60,8 +60,8 @@ class SoakIT {
                         .with("REFUNDS_PROVIDERS_LEDGER_CONTRACT_MAX_IN_FLIGHT", "45s")
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
-                        .running(PausePointServer.program()),
-                DatabaseStart::migrate);
+                        .withProgram(PausePointServer.program()),
+                DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.client().scope());
         List<Instance> killed = List.of(stack.application(), stack.addApplication());
         Instance stalled = stack.addApplication();

@@ -231,7 +231,7 @@ class StripeIT {
     private static void takes(String key, long captured) {
         stripe.capture("pi_" + key, captured, "eur");
         shop.register(
-                "pay-" + key, new Payment.At("stripe", StripeAccount.NAME, "pi_" + key), new Money(captured, "EUR"));
+                "pay-" + key, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + key), new Money(captured, "EUR"));
     }
 
     private static void asks(String key) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
@@ -43,7 +43,7 @@ class SubmitIT {
     @BeforeEach
     void start() {
         stack = Stack.start(
-                Progress.to(System.out), StackPlan.passing(home.resolve(".cache/stack")), DatabaseStart::migrate);
+                Progress.to(System.out), StackPlan.temporary(home.resolve(".cache/stack")), DatabaseStartup::migrate);
         shop = Shop.at(stack, stack.client().scope());
         house = new CommandFixture(home, stack.addresses());
     }

@@ -117,7 +117,7 @@ class TheftIT {
         RefundRequest request = ((RefundOrders.Parsed)
                         RefundOrders.parse(new RefundOrder("victim", "loot-4", "loot-4", 999, "TWD", null, null)))
                 .request();
-        RefundOrder stored = RefundOrder.stored("victim", "loot-4");
+        RefundOrder stored = RefundOrder.keyOnly("victim", "loot-4");
         victim.refunds().await("loot-4", Duration.ofMinutes(1));
         RefundWorkflow run = victim.temporal.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(request));
         AcceptResult planted = WorkflowClient.executeUpdateWithStart(

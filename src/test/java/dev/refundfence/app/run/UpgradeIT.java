@@ -144,7 +144,7 @@ class UpgradeIT {
         variables.put("MANAGEMENT_SERVER_PORT", "" + managementPort);
         List<String> arguments = List.of("-jar", "" + Jars.unpack(folder.resolve(jar), folder), "serve");
         var instance =
-                new Instance(PROGRESS, new Instance.Recipe(jar, arguments, variables, port, managementPort, log));
+                new Instance(PROGRESS, new Instance.LaunchSpec(jar, arguments, variables, port, managementPort, log));
         instance.start();
         return instance;
     }

@@ -138,7 +138,7 @@ class UploadedFilesIT {
         shop.allowSendsTo("stripe", false);
         try {
             done(batches.start(id, checked.digest()));
-            assertThat(done(batches.pause(id)).pause()).isEqualTo("caller");
+            assertThat(done(batches.pause(id)).pauseReason()).isEqualTo("caller");
             assertThat(done(batches.resume(id)).state()).isEqualTo("running");
             done(batches.cancel(id));
         } finally {
@@ -152,7 +152,7 @@ class UploadedFilesIT {
         assertThat(SharedStack.STRIPE.moved("pi_by_client")).isEmpty();
     }
 
-    private static Batch done(BatchClient.Answer answer) {
+    private static Batch done(BatchClient.Result answer) {
         assertThat(answer).isInstanceOf(BatchClient.Done.class);
         return ((BatchClient.Done) answer).batch();
     }

@@ -201,7 +201,7 @@ class WebhookAcknowledgementIT {
 
     private static void register(String payment, long minor) {
         ADYEN.capture(payment, minor, "EUR");
-        shop.register(payment, new Payment.At("adyen", "ShopECOM/test", payment), new Money(minor, "EUR"));
+        shop.register(payment, new Payment.ProviderRef("adyen", "ShopECOM/test", payment), new Money(minor, "EUR"));
     }
 
     private static String refundable(String payment) {

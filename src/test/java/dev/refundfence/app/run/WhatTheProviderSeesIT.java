@@ -107,7 +107,7 @@ class WhatTheProviderSeesIT {
         observe(payment);
         shop.register(
                 payment,
-                new Payment.At(provider, standIn.settings().get("account"), payment),
+                new Payment.ProviderRef(provider, standIn.settings().get("account"), payment),
                 new Money(10_000, "EUR"));
     }
 

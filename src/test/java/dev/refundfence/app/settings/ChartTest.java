@@ -315,7 +315,7 @@ class ChartTest {
 
         ConfigDataEnvironmentPostProcessor.applyTo(environment);
 
-        assertThat(SettingsCheck.faults(Binder.get(environment))).isEmpty();
+        assertThat(SettingsCheck.validate(Binder.get(environment))).isEmpty();
         RefundsProperties settings = Binder.get(environment).bindOrCreate("refunds", RefundsProperties.class);
         assertThat(settings.db().password()).isEqualTo(secret);
         assertThat(settings.clients().get("shop").secrets()).containsExactly(secret);

@@ -18,8 +18,8 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 
 /** What an operator declares about an account at a provider without keys. */
 class ContractSettingsTest {
-    private static final AccountTerms.Window EVENING =
-            new AccountTerms.Window(LocalTime.of(20, 5), LocalTime.of(20, 35), ZoneId.of("Asia/Taipei"));
+    private static final AccountTerms.DailyWindow EVENING =
+            new AccountTerms.DailyWindow(LocalTime.of(20, 5), LocalTime.of(20, 35), ZoneId.of("Asia/Taipei"));
     private static final ProviderContract WITH_BATCH = ServiceLoader.load(ProviderType.class).stream()
             .map(ServiceLoader.Provider::get)
             .filter(type -> type.name().equals("ecpay"))
@@ -31,7 +31,7 @@ class ContractSettingsTest {
         return new Binder(new MapConfigurationPropertySource(Map.of("contract." + key, value)))
                 .bind("contract", ContractSettings.class)
                 .get()
-                .on(WITH_BATCH)
+                .applyTo(WITH_BATCH)
                 .account();
     }
 
@@ -46,7 +46,7 @@ class ContractSettingsTest {
     void batch_is_moved_or_taken_away() {
         assertThat(with("no-sends", "01:00-01:30 UTC"))
                 .isEqualTo(new AccountTerms(
-                        false, new AccountTerms.Window(LocalTime.of(1, 0), LocalTime.of(1, 30), ZoneId.of("UTC"))));
+                        false, new AccountTerms.DailyWindow(LocalTime.of(1, 0), LocalTime.of(1, 30), ZoneId.of("UTC"))));
         assertThat(with("no-sends", "none").noSends()).isNull();
     }
 

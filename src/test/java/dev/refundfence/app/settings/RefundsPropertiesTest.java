@@ -48,7 +48,7 @@ class RefundsPropertiesTest {
     void defaults_are_the_documented_ones_and_have_no_fault() {
         RefundsProperties properties = bind(Map.of());
 
-        assertThat(properties.faults()).isEmpty();
+        assertThat(properties.validate()).isEmpty();
         assertThat(properties.lease()).isEqualTo(Duration.ofSeconds(30));
         assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
         assertThat(properties.admissionTimeout()).isEqualTo(Duration.ofSeconds(15));
@@ -57,8 +57,8 @@ class RefundsPropertiesTest {
                         .get("ledger")
                         .settings()
                         .contract()
-                        .wire()
-                        .read())
+                        .httpLimits()
+                        .readTimeout())
                 .isEqualTo(Duration.ofSeconds(3));
         assertThat(properties.providers().get("ledger").account()).isEqualTo("default");
     }
@@ -197,13 +197,13 @@ class RefundsPropertiesTest {
                 .bind("refunds", RefundsProperties.class)
                 .get();
 
-        assertThat(properties.faults()).isEmpty();
+        assertThat(properties.validate()).isEmpty();
         assertThat(properties.toString()).contains("type=stripe").doesNotContain("hidden");
         ProviderGateway stripe = new ProcessingConfiguration()
                 .providers(properties, new PermitBalances(), new ProviderCallObserver(ObservationRegistry.NOOP))
                 .get("stripe");
         assertThat(stripe.account()).isEqualTo("acct_1A2b3C/test");
-        assertThat(stripe.contract()).isEqualTo(StripeContract.USUAL);
+        assertThat(stripe.contract()).isEqualTo(StripeContract.DEFAULT);
     }
 
     @Test
@@ -269,7 +269,7 @@ class RefundsPropertiesTest {
                 Duration.ZERO,
                 false);
 
-        assertThat(db.where()).isEqualTo("jdbc:mysql://h:3306/refunds");
+        assertThat(db.redactedUrl()).isEqualTo("jdbc:mysql://h:3306/refunds");
         assertThat(db.toString()).doesNotContain("secret");
     }
 
@@ -301,10 +301,10 @@ class RefundsPropertiesTest {
                 .timeLimits();
 
         int lookUps = 0;
-        Duration next = limits.pollPendingAfter(Duration.ZERO);
+        Duration next = limits.pendingPollDelay(Duration.ZERO);
         while (next.compareTo(Duration.ofDays(5)) <= 0) {
             lookUps++;
-            next = next.plus(limits.pollPendingAfter(next));
+            next = next.plus(limits.pendingPollDelay(next));
         }
 
         assertThat(lookUps).isEqualTo(expected);
@@ -312,7 +312,7 @@ class RefundsPropertiesTest {
 
     @Test
     void agreement_changes_what_it_names_and_nothing_else() {
-        var usual = bind(Map.of()).providers().get("ledger").contract().on(LedgerContract.USUAL);
+        var usual = bind(Map.of()).providers().get("ledger").contract().applyTo(LedgerContract.DEFAULT);
         var agreed = bind(Map.of(
                         "refunds.providers.ledger.contract.key-life", "0s",
                         "refunds.providers.ledger.contract.polling", "7s,9s",
@@ -320,19 +320,19 @@ class RefundsPropertiesTest {
                 .providers()
                 .get("ledger")
                 .contract()
-                .on(LedgerContract.USUAL);
+                .applyTo(LedgerContract.DEFAULT);
 
-        assertThat(usual).isEqualTo(LedgerContract.USUAL);
+        assertThat(usual).isEqualTo(LedgerContract.DEFAULT);
         assertThat(agreed.key().life()).isZero();
         assertThat(agreed.timeLimits().polling()).containsExactly(Duration.ofSeconds(7), Duration.ofSeconds(9));
-        assertThat(agreed.terms().webhookIsProof()).isTrue();
+        assertThat(agreed.capabilities().webhookIsProof()).isTrue();
         assertThat(agreed.lookup()).isEqualTo(usual.lookup());
         assertThat(agreed.timeLimits().maxInFlight())
                 .isEqualTo(usual.timeLimits().maxInFlight());
     }
 
     private static List<String> faults(Map<String, String> changes) {
-        return SettingsCheck.faults(binder(changes));
+        return SettingsCheck.validate(binder(changes));
     }
 
     private static RefundsProperties bind(Map<String, String> changes) {
@@ -357,7 +357,7 @@ class RefundsPropertiesTest {
                                 "5",
                                 shop + "limits.USD",
                                 "-1"))
-                        .faults())
+                        .validate())
                 .map(fault -> fault.substring(0, fault.indexOf(' ')))
                 .containsExactlyInAnyOrder(shop + "limits.EURO", shop + "limits.USD");
     }
@@ -421,7 +421,7 @@ class RefundsPropertiesTest {
 
     @Test
     void password_among_the_hosts_properties_is_not_shown() {
-        assertThat(RefundsProperties.Db.where("jdbc:mysql://(host=db,password=hidden)/refunds"))
+        assertThat(RefundsProperties.Db.redactedUrl("jdbc:mysql://(host=db,password=hidden)/refunds"))
                 .contains("host=db")
                 .doesNotContain("hidden");
     }

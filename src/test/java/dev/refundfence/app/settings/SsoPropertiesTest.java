@@ -33,7 +33,7 @@ class SsoPropertiesTest {
 
     @Test
     void groups_give_roles_and_the_secret_is_not_printed() {
-        assertThat(bound().faults()).isEmpty();
+        assertThat(bound().validate()).isEmpty();
         assertThat(bound().sso().rolesOf(List.of("sales", "treasury"))).containsExactly("approver");
         assertThat(bound().toString()).doesNotContain("hidden");
     }
@@ -54,6 +54,6 @@ class SsoPropertiesTest {
     void unsafe_setting_is_refused_with_its_fix(String key, String value, String fault) {
         settings.put(key, value);
 
-        assertThat(bound().faults()).singleElement().asString().contains(fault);
+        assertThat(bound().validate()).singleElement().asString().contains(fault);
     }
 }

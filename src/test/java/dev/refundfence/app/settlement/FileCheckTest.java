@@ -71,7 +71,7 @@ class FileCheckTest {
                         "2 8800000000000002 succeeded 1.250 KWD [8800000000000001] " + KEY,
                         "3 8800000000000003 returned 700 JPY [8800000000000001] null");
         assertThat(period(check)).isEqualTo("2026-12-23T09:00:00Z 2026-12-24T01:00:00Z");
-        assertThat(check.doubt()).isNull();
+        assertThat(check.warning()).isNull();
     }
 
     @Test
@@ -189,13 +189,13 @@ class FileCheckTest {
             SampleFormat format, String known, String other, String named) throws IOException {
         FileCheck check = check(format, FILES.get(format).replace(known, other));
 
-        assertThat(check.content("", "", null).passedOver()).isEqualTo(named);
+        assertThat(check.content("", "", null).skippedRows()).isEqualTo(named);
     }
 
     @ParameterizedTest
     @CsvSource({"STRIPE", "ADYEN", "PAYPAL"})
     void report_of_an_account_with_another_name_is_doubted(SampleFormat format) throws IOException {
-        assertThat(check(format, FILES.get(format).replace("Shop", "Other")).doubt())
+        assertThat(check(format, FILES.get(format).replace("Shop", "Other")).warning())
                 .contains("of the account 'Other'");
     }
 
@@ -205,7 +205,7 @@ class FileCheckTest {
         FileCheck check = check(format, FILES.get(format).lines().findFirst().orElseThrow());
 
         assertThat(check.sample()).isEmpty();
-        assertThat(check.doubt()).isNull();
+        assertThat(check.warning()).isNull();
     }
 
     @ParameterizedTest
@@ -264,7 +264,7 @@ class FileCheckTest {
     void adyens_report_without_its_closing_row_is_doubted() throws IOException {
         String cut = FILES.get(SampleFormat.ADYEN).replaceFirst(".*MerchantPayout.*", "");
 
-        assertThat(check(SampleFormat.ADYEN, cut).doubt()).contains("cut off");
+        assertThat(check(SampleFormat.ADYEN, cut).warning()).contains("cut off");
     }
 
     @Test

@@ -60,7 +60,7 @@ class WorkersTest {
     // It needs no provider, because a claim whose task was lost is too old to begin its call.
     private final ProviderCall calls = new ProviderCall(
             new FencedCalls(
-                    transactions, provider -> LedgerContract.USUAL, provider -> "default", CallLimits.BEGIN_WITHIN),
+                    transactions, provider -> LedgerContract.DEFAULT, provider -> "default", CallLimits.BEGIN_WITHIN),
             new Providers(Map.of()),
             new ProviderControls(transactions),
             new EvidenceInbox(transactions),
@@ -84,12 +84,12 @@ class WorkersTest {
         Workers last = new Workers(workflowWorkers(), scene.dispatcher(client), claims, calls);
         try {
             loseNextWorkflowTask();
-            assertThat(claims.held()).isOne();
+            assertThat(claims.countOpenClaims()).isOne();
 
             last.start();
             last.stop();
 
-            assertThat(claims.held()).isZero();
+            assertThat(claims.countOpenClaims()).isZero();
         } finally {
             run.terminate("the test is over");
         }
@@ -106,7 +106,7 @@ class WorkersTest {
                 WorkflowOptions.newBuilder(RefundStarts.options(refund))
                         .setTaskQueue(queue)
                         .build());
-        Object[] order = {RefundOrders.of(refund)};
+        Object[] order = {RefundOrders.toWireForm(refund)};
         run.executeUpdateWithStart(
                 UpdateOptions.newBuilder(AcceptResult.class)
                         .setUpdateName("accept")
@@ -148,7 +148,7 @@ class WorkersTest {
                 new OrderSteps(
                         new OrderVerifier(Map.of(), false),
                         new RefundRequests(
-                                StoreFixture.intake(transactions, provider -> LedgerContract.USUAL),
+                                StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT),
                                 new Payments(transactions),
                                 new Registrations(transactions, new Providers(Map.of()))),
                         new Cancellations(transactions)),
@@ -156,6 +156,6 @@ class WorkersTest {
                 scene.admissions,
                 scene.balances,
                 calls,
-                new FencedWrites(transactions, "last", provider -> LedgerContract.USUAL));
+                new FencedWrites(transactions, "last", provider -> LedgerContract.DEFAULT));
     }
 }

@@ -47,9 +47,9 @@ final class OutboxScene implements AutoCloseable {
     void acceptedAndCancelled(String key) {
         new PaymentIntake(transactions)
                 .register(new Payment(
-                        SHOP, "pay-" + key, new Payment.At("ledger", "default", "w/" + key), new Money(1500, "TWD")));
+                        SHOP, "pay-" + key, new Payment.ProviderRef("ledger", "default", "w/" + key), new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
-        StoreFixture.intake(transactions, provider -> LedgerContract.USUAL)
+        StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT)
                 .accept(new RefundRequest(
                         refund,
                         "pay-" + key,

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class RelayTest {
 
     private final OutboxScene scene = new OutboxScene();
-    private final WebhookSender courier = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
+    private final WebhookSender courier = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.TIMEOUT);
     private Receiver receiver;
     private Relay relay;
 
@@ -51,7 +51,7 @@ class RelayTest {
     @Test
     void events_arrive_in_order_with_their_state_and_without_callers_text() {
         scene.acceptedAndCancelled("refund-1");
-        while (relay.round()) {}
+        while (relay.deliverPage()) {}
         assertThat(receiver.arrivals)
                 .extracting(arrival -> arrival.json().path("type").asString() + " "
                         + arrival.json().path("data").path("state").asString())
@@ -70,12 +70,12 @@ class RelayTest {
     void event_whose_receiver_fails_after_taking_it_comes_again_and_the_next_one_only_after_it() {
         scene.acceptedAndCancelled("refund-1");
         receiver.behaviour = Receiver.status(500);
-        relay.round();
-        assertThat(relay.round()).isFalse();
+        relay.deliverPage();
+        assertThat(relay.deliverPage()).isFalse();
         assertThat(scene.standings()).containsExactly("refund.accepted waiting 1", "refund.cancelled waiting 0");
         receiver.behaviour = Receiver.status(204);
         scene.pauseIsOver();
-        while (relay.round()) {}
+        while (relay.deliverPage()) {}
         assertThat(types()).containsExactly("refund.accepted", "refund.accepted", "refund.cancelled");
         assertThat(receiver.arrivals.get(1)).isEqualTo(receiver.arrivals.get(0));
     }
@@ -84,19 +84,19 @@ class RelayTest {
     void event_that_three_days_did_not_deliver_is_dead_lets_the_next_one_go_and_can_be_sent_once_more() {
         scene.acceptedAndCancelled("refund-1");
         receiver.behaviour = Receiver.status(500);
-        relay.round();
+        relay.deliverPage();
         scene.triedForDays(3);
         scene.pauseIsOver();
-        relay.round();
+        relay.deliverPage();
         receiver.behaviour = Receiver.status(204);
-        while (relay.round()) {}
+        while (relay.deliverPage()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted dead 2", "refund.cancelled delivered 1");
         UndeliveredEvents undelivered = new UndeliveredEvents(scene.transactions);
         List<String> dead = undelivered.dead(null, 10).stream()
                 .map(UndeliveredEvent::eventId)
                 .toList();
         undelivered.redrive(dead, "ann", "the receiver is back");
-        while (relay.round()) {}
+        while (relay.deliverPage()) {}
         assertThat(scene.standings()).containsExactly("refund.accepted delivered 1", "refund.cancelled delivered 1");
     }
 
@@ -107,10 +107,10 @@ class RelayTest {
             courier.send(webhook, event);
             throw new IllegalStateException("killed here");
         });
-        dies.round();
-        assertThat(relay.round()).isFalse();
+        dies.deliverPage();
+        assertThat(relay.deliverPage()).isFalse();
         scene.holdIsOver();
-        while (relay.round()) {}
+        while (relay.deliverPage()) {}
         assertThat(types()).containsExactly("refund.accepted", "refund.accepted", "refund.cancelled");
         assertThat(Set.copyOf(receiver.ids())).hasSize(2);
     }
@@ -118,7 +118,7 @@ class RelayTest {
     @Test
     void relay_whose_database_is_away_ends_its_round_and_asks_again_in_the_next() {
         scene.close();
-        assertThat(relay.round()).isFalse();
+        assertThat(relay.deliverPage()).isFalse();
     }
 
     @Test

@@ -12,6 +12,6 @@ public record ForcedWrites(FencedWrites writes) {
     }
 
     public void review(Fence fence, ReviewReason reason) {
-        write(fence, new Decision.Review(reason, Decision.Why.because("nobody knows")));
+        write(fence, new Decision.ManualReview(reason, Decision.Explanation.because("nobody knows")));
     }
 }

@@ -4,9 +4,9 @@ package dev.refundfence.refund;
  * What the steps send and reconcile return to the workflow. The verdict only selects the name of the next step, which
  * decides again from the database.
  *
- * @param heard the call's outcome as text, for operators
+ * @param outcome the call's outcome as text, for operators
  */
-public record CallReport(Verdict verdict, String heard) {
+public record CallReport(Verdict verdict, String outcome) {
 
     /** What the next step would decide on the evidence so far. */
     public enum Verdict {

@@ -13,13 +13,13 @@ public final class OperatorText {
     private OperatorText() {}
 
     /** One line of printable ASCII, truncated to fit a Temporal summary. Safe for any text from a provider. */
-    public static String line(String text) {
+    public static String oneLine(String text) {
         String plain = NOT_PLAIN.matcher(text).replaceAll("?");
         return plain.length() <= LONGEST_LINE ? plain : plain.substring(0, LONGEST_LINE) + "...";
     }
 
     /** {@code 350 ms}, {@code 5 s}, {@code 2 min}, {@code 1 h 5 min}. */
-    public static String time(Duration time) {
+    public static String formatDuration(Duration time) {
         if (time.compareTo(Duration.ofSeconds(1)) < 0) {
             return time.toMillis() + " ms";
         }

@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the caller
  * @param paymentId the caller's own id; same form as an operation key
- * @param at the provider, account and provider's id of the payment
+ * @param providerRef the provider, account and provider's id of the payment
  * @param captured the captured amount: more than zero, at most {@link Money#MAX_MINOR}; null if the provider is to be
  *     asked
  * @param earlierRefunds what other systems have refunded of it; no two have the same key or id
  */
 public record PaymentRequest(
-        Scope scope, String paymentId, At at, @Nullable Money captured, List<EarlierRefund> earlierRefunds) {
+        Scope scope, String paymentId, ProviderRef providerRef, @Nullable Money captured, List<EarlierRefund> earlierRefunds) {
 
     public PaymentRequest {
         earlierRefunds = List.copyOf(earlierRefunds);
     }
 
     /** For a payment without earlier refunds. */
-    public PaymentRequest(Scope scope, String paymentId, At at, @Nullable Money captured) {
+    public PaymentRequest(Scope scope, String paymentId, ProviderRef at, @Nullable Money captured) {
         this(scope, paymentId, at, captured, List.of());
     }
 
@@ -35,5 +35,5 @@ public record PaymentRequest(
      * @param account the merchant account, mode and region that it was taken with; null for the configured one
      * @param providerPaymentId the provider's id of it, in any form that its adapter knows
      */
-    public record At(String provider, @Nullable String account, String providerPaymentId) {}
+    public record ProviderRef(String provider, @Nullable String account, String providerPaymentId) {}
 }

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  * The result of the step that writes a call's decision, which applies only while its claim is the newest.
  *
  * @param refund the current status; null for {@code SUPERSEDED}
- * @param decided the decision as text, for operators
+ * @param decision the decision as text, for operators
  */
-public record WriteAnswer(Result result, @Nullable RefundStatus refund, String decided) {
+public record WriteAnswer(Result result, @Nullable RefundStatus refund, String decision) {
     /** The claim is no longer the newest. */
     public static final WriteAnswer SUPERSEDED =
             new WriteAnswer(Result.SUPERSEDED, null, "nothing: the claim was superseded");

@@ -42,12 +42,12 @@ public final class ClientResults {
         }
         return new AcceptResult(
                 answer instanceof AcceptAnswer.Accepted ? AcceptResult.ACCEPTED : AcceptResult.ALREADY_ACCEPTED,
-                state(Objects.requireNonNull(accepted(answer))),
+                state(Objects.requireNonNull(acceptedRefund(answer))),
                 null,
                 null);
     }
 
-    static RefundView view(RefundStatus status) {
+    static RefundView toView(RefundStatus status) {
         return new RefundView(
                 status.state().word(),
                 status.state().isClosed() ? null : status.nextAction().word(),
@@ -61,7 +61,7 @@ public final class ClientResults {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return !refused.code().isStored();
         }
-        RefundStatus refund = accepted(answer);
+        RefundStatus refund = acceptedRefund(answer);
         return refund == null || refund.dueIn() != null;
     }
 
@@ -88,7 +88,7 @@ public final class ClientResults {
     }
 
     /** The refund that was accepted, now or before; else null. */
-    static @Nullable RefundStatus accepted(AcceptAnswer answer) {
+    static @Nullable RefundStatus acceptedRefund(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Accepted now) {
             return now.refund();
         }
@@ -96,13 +96,13 @@ public final class ClientResults {
     }
 
     /** The result of a run that has no refund to process. */
-    static RefundResult nothingToDo(AcceptAnswer answer) {
+    static RefundResult resultWithoutProcessing(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             String state = Objects.requireNonNullElse(stateOf(refused.code()), RefundResult.REFUSED);
             return new RefundResult(state, null, refused.code().word());
         }
-        RefundStatus refund = accepted(answer);
-        return refund == null ? new RefundResult(RefundResult.CONFLICT, null, CONFLICT) : outcome(refund);
+        RefundStatus refund = acceptedRefund(answer);
+        return refund == null ? new RefundResult(RefundResult.CONFLICT, null, CONFLICT) : toResult(refund);
     }
 
     public static CancelResult toClient(CancelAnswer answer) {
@@ -115,7 +115,7 @@ public final class ClientResults {
                         : 0);
     }
 
-    static RefundResult outcome(RefundStatus status) {
+    static RefundResult toResult(RefundStatus status) {
         String code = status.state() == RefundState.SUCCEEDED ? null : status.reason();
         return new RefundResult(status.state().word(), status.providerRefundId(), code);
     }

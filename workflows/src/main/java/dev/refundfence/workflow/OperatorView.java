@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class OperatorView {
     private static final String NOTHING_YET = "nothing yet in this run";
 
-    private RefundView now = new RefundView(RefundView.UNACCEPTED, null, 0, null, null);
+    private RefundView current = new RefundView(RefundView.UNACCEPTED, null, 0, null, null);
     private @Nullable RefundStatus refund;
     private @Nullable RefundView writtenAttributes;
 
@@ -43,22 +43,22 @@ final class OperatorView {
     private String next = "read the database";
 
     OperatorView(RefundOrder order) {
-        title = OperatorText.line(RefundStarts.summary(order));
+        title = OperatorText.oneLine(RefundStarts.summary(order));
     }
 
-    RefundView now() {
-        return now;
+    RefundView current() {
+        return current;
     }
 
-    void accepted(AcceptAnswer answer) {
-        RefundStatus accepted = ClientResults.accepted(answer);
+    void showAccepted(AcceptAnswer answer) {
+        RefundStatus accepted = ClientResults.acceptedRefund(answer);
         if (accepted != null && refund == null) {
             update(accepted, "claim");
         }
     }
 
     /** Shows that a call begins, and returns its label for the UI: {@code send attempt 1 to ledger, 12.50 EUR}. */
-    String calling(RefundStatus held) {
+    String showCall(RefundStatus held) {
         lastCall = held.nextAction().word() + " attempt " + held.attempt()
                 + (held.nextAction() == NextAction.SEND ? " to " : " with ") + held.provider() + ", " + held.amount()
                 + (held.state().isClosed()
@@ -71,21 +71,21 @@ final class OperatorView {
     }
 
     /** Shows the call's outcome, and returns the UI label of the step that writes the decision. */
-    String called(CallReport report) {
-        lastOutcome = report.heard();
+    String showOutcome(CallReport report) {
+        lastOutcome = report.outcome();
         setCurrentDetails();
-        return "attempt " + now.attempt() + " heard " + lastOutcome;
+        return "attempt " + current.attempt() + " heard " + lastOutcome;
     }
 
     void decided(WriteAnswer written) {
-        decided = written.decided();
+        decided = written.decision();
         if (written.refund() != null) {
             update(written.refund(), "claim");
         }
     }
 
     /** Shows what the refund waits for. */
-    void waiting(RefundStatus status) {
+    void showWait(RefundStatus status) {
         Duration due = status.dueIn();
         if (due == null) {
             boolean held = status.state() == RefundState.READY;
@@ -95,11 +95,11 @@ final class OperatorView {
         String nextStep = status.state() == RefundState.RUNNING
                 ? "take over from the claim that holds it"
                 : status.nextAction().word()
-                        + (status.reason() == null ? "" : " (" + OperatorText.line(status.reason()) + ")");
+                        + (status.reason() == null ? "" : " (" + OperatorText.oneLine(status.reason()) + ")");
         Instant at =
                 Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(due).truncatedTo(ChronoUnit.SECONDS);
         String when =
-                due.isZero() ? "when the dispatcher admits it" : "at " + at + " (in " + OperatorText.time(due) + ")";
+                due.isZero() ? "when the dispatcher admits it" : "at " + at + " (in " + OperatorText.formatDuration(due) + ")";
         updateAndUpsert(status, nextStep + ", " + when);
     }
 
@@ -109,16 +109,16 @@ final class OperatorView {
     }
 
     /** Shows that the run ends, and returns its result. {@code status} is null if there is no such refund. */
-    RefundResult ended(@Nullable RefundStatus status) {
+    RefundResult showEnd(@Nullable RefundStatus status) {
         if (status == null) {
-            return refused(new RefundResult(RefundResult.NOT_FOUND, null, RefundResult.NOT_FOUND));
+            return showRefusal(new RefundResult(RefundResult.NOT_FOUND, null, RefundResult.NOT_FOUND));
         }
         updateAndUpsert(status, "nothing: it is closed");
-        return ClientResults.outcome(status);
+        return ClientResults.toResult(status);
     }
 
-    RefundResult refused(RefundResult result) {
-        now = new RefundView(result.state(), null, 0, result.code(), null);
+    RefundResult showRefusal(RefundResult result) {
+        current = new RefundView(result.state(), null, 0, result.code(), null);
         next = "nothing: it was refused";
         setCurrentDetails();
         upsertAttributesAndMemo();
@@ -133,7 +133,7 @@ final class OperatorView {
 
     /** The run's memo. Continue-as-new must pass it on, because Temporal carries over only search attributes. */
     Map<String, Object> memo() {
-        String line = now.state() + ", attempt " + now.attempt() + "; asked: " + lastCall + "; heard: " + lastOutcome
+        String line = current.state() + ", attempt " + current.attempt() + "; asked: " + lastCall + "; heard: " + lastOutcome
                 + "; decided: " + decided + "; next: " + next;
         return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line : line);
     }
@@ -142,7 +142,7 @@ final class OperatorView {
         refund = status;
         next = nextStep;
         title = "REFUND " + status.amount() + " of " + status.paymentId();
-        now = ClientResults.view(status);
+        current = ClientResults.toView(status);
         setCurrentDetails();
     }
 
@@ -151,24 +151,24 @@ final class OperatorView {
                 "\n",
                 cancelRefused ? "**" + RefundStarts.CANCEL_REFUSED + "**\n\n" + title : title,
                 "",
-                "**" + now.state() + "**, attempt " + now.attempt() + (refund == null ? "" : ", " + refund.provider()),
+                "**" + current.state() + "**, attempt " + current.attempt() + (refund == null ? "" : ", " + refund.provider()),
                 "",
                 "- asked: " + lastCall,
                 "- heard: " + lastOutcome,
                 "- decided: " + decided,
-                "- why: " + (now.reason() == null ? "-" : OperatorText.line(now.reason())),
+                "- why: " + (current.reason() == null ? "-" : OperatorText.oneLine(current.reason())),
                 "- next: " + next));
     }
 
     private void upsertAttributesAndMemo() {
-        if (!now.equals(writtenAttributes)) {
-            writtenAttributes = now;
-            boolean inReview = now.state().equals(RefundState.MANUAL_REVIEW.word());
+        if (!current.equals(writtenAttributes)) {
+            writtenAttributes = current;
+            boolean inReview = current.state().equals(RefundState.MANUAL_REVIEW.word());
             List<SearchAttributeUpdate<?>> updates = new ArrayList<>(List.of(
-                    RefundSearchAttributes.STATE.valueSet(now.state()),
-                    RefundSearchAttributes.ATTEMPT.valueSet(now.attempt()),
-                    setOrUnset(RefundSearchAttributes.NEXT_ACTION, now.nextAction()),
-                    setOrUnset(RefundSearchAttributes.REVIEW_REASON, inReview ? now.reason() : null)));
+                    RefundSearchAttributes.STATE.valueSet(current.state()),
+                    RefundSearchAttributes.ATTEMPT.valueSet(current.attempt()),
+                    setOrUnset(RefundSearchAttributes.NEXT_ACTION, current.nextAction()),
+                    setOrUnset(RefundSearchAttributes.REVIEW_REASON, inReview ? current.reason() : null)));
             if (refund != null) {
                 updates.add(RefundSearchAttributes.PROVIDER.valueSet(refund.provider()));
                 updates.add(RefundSearchAttributes.PAYMENT_ID.valueSet(refund.paymentId()));

@@ -37,12 +37,12 @@ final class RefundSteps {
     private RefundSteps() {}
 
     /** A local activity for a database step, retried without limit. */
-    static RefundActivities step(String summary) {
+    static RefundActivities localStep(String summary) {
         return Workflow.newLocalActivityStub(RefundActivities.class, stepOptions(summary));
     }
 
-    /** Like {@link #step}, with the long time-out. A dead worker is still noticed by the workflow task's time-out. */
-    static RefundActivities intake(String summary) {
+    /** Like {@link #localStep}, with the long time-out. A dead worker is still noticed by the workflow task's time-out. */
+    static RefundActivities acceptStep(String summary) {
         return Workflow.newLocalActivityStub(RefundActivities.class, local(summary, INTAKE_TIMEOUT, RETRY_FOREVER));
     }
 
@@ -50,8 +50,8 @@ final class RefundSteps {
         return local(summary, STEP_TIMEOUT, RETRY_FOREVER);
     }
 
-    /** Like {@link #step}, but a regular activity, so that the current workflow task ends before it runs. */
-    static RefundActivities ordinary(String summary) {
+    /** Like {@link #localStep}, but a regular activity, so that the current workflow task ends before it runs. */
+    static RefundActivities regularStep(String summary) {
         return Workflow.newActivityStub(RefundActivities.class, options(summary).build());
     }
 
@@ -73,7 +73,7 @@ final class RefundSteps {
         return ActivityOptions.newBuilder()
                 .setStartToCloseTimeout(STEP_TIMEOUT)
                 .setRetryOptions(RETRY_FOREVER)
-                .setSummary(OperatorText.line(summary));
+                .setSummary(OperatorText.oneLine(summary));
     }
 
     private static LocalActivityOptions local(String summary, Duration limit, RetryOptions retries) {
@@ -81,7 +81,7 @@ final class RefundSteps {
                 .setStartToCloseTimeout(limit)
                 .setRetryOptions(retries)
                 .setLocalRetryThreshold(LONGEST_LOCAL_WAIT)
-                .setSummary(OperatorText.line(summary))
+                .setSummary(OperatorText.oneLine(summary))
                 .build();
     }
 }

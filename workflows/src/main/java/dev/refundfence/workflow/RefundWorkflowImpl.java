@@ -1,8 +1,8 @@
 package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.RefundSteps.call;
-import static dev.refundfence.workflow.RefundSteps.ordinary;
-import static dev.refundfence.workflow.RefundSteps.step;
+import static dev.refundfence.workflow.RefundSteps.regularStep;
+import static dev.refundfence.workflow.RefundSteps.localStep;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
@@ -47,16 +47,16 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private static final Duration RECHECK = Duration.ofDays(1);
 
     private final OperatorView view;
-    private final RunRequests requests;
+    private final RunMessages requests;
     private final Promise<String> cancelRequest = CancellationScope.current().getCancellationRequest();
     private Promise<Void> recheck = Workflow.newPromise(null);
 
     /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
     @WorkflowInit
     public RefundWorkflowImpl(RefundOrder order) {
-        RefundOrder input = RunRequests.orUnreadable(order);
+        RefundOrder input = RunMessages.orUnreadable(order);
         this.view = new OperatorView(input);
-        this.requests = new RunRequests(input, view);
+        this.requests = new RunMessages(input, view);
     }
 
     private RefundResult processUntilClosed(RefundKey key) {
@@ -69,8 +69,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             }
             if (refund != null && !refund.state().isClosed()) {
                 waitToBeWoken(refund);
-            } else if (requests.isEmpty()) {
-                return view.ended(refund);
+            } else if (requests.isUnchangedSinceClaim()) {
+                return view.showEnd(refund);
             }
         }
     }
@@ -78,7 +78,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private ClaimAnswer claim(RefundKey key) {
         // Temporal delivers the response to an update when the workflow task ends. A regular activity ends that task,
         // so that a waiting caller gets its response before the provider is called.
-        RefundActivities steps = requests.drain() ? ordinary("claim, after answering the caller") : step("claim");
+        RefundActivities steps = requests.prepareClaim() ? regularStep("claim, after answering the caller") : localStep("claim");
         return steps.claim(key, Workflow.randomUUID());
     }
 
@@ -87,10 +87,10 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         // A claimed refund is due again when its lease ends.
         Duration lease = Objects.requireNonNullElse(refund.dueIn(), Duration.ZERO);
         CallReport report = call(
-                view.calling(refund),
+                view.showCall(refund),
                 lease,
                 steps -> send ? steps.send(fence, permits) : steps.reconcile(fence, permits));
-        RefundActivities steps = step(view.called(report));
+        RefundActivities steps = localStep(view.showOutcome(report));
         WriteAnswer written = switch (report.verdict()) {
             case COMPLETE -> steps.complete(fence);
             case RESCHEDULE -> steps.reschedule(fence);
@@ -109,7 +109,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     private void waitToBeWoken(RefundStatus refund) {
         if (!requests.isWoken()) {
-            view.waiting(refund);
+            view.showWait(refund);
             if (recheck.isCompleted()) {
                 recheck = Workflow.newTimer(
                         RECHECK,
@@ -142,13 +142,13 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private RefundResult acceptAndProcess() {
         RefundResult refused = requests.acceptOwnOrder();
         return refused == null
-                ? processUntilClosed(Objects.requireNonNull(RefundOrders.storedKey(requests.name())))
-                : view.refused(refused);
+                ? processUntilClosed(Objects.requireNonNull(RefundOrders.keyIfKeyOnly(requests.keyOnlyRequest())))
+                : view.showRefusal(refused);
     }
 
     @Override
     public AcceptResult accept(RefundOrder order) {
-        return ClientResults.toClient(requests.accept(RunRequests.orUnreadable(order)));
+        return ClientResults.toClient(requests.accept(RunMessages.orUnreadable(order)));
     }
 
     @Override
@@ -163,7 +163,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     @Override
     public RefundView status() {
-        return view.now();
+        return view.current();
     }
 
     private void continueAsNewIfLong() {
@@ -171,7 +171,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             prepareToEndRun();
             ContinueAsNewOptions options =
                     ContinueAsNewOptions.newBuilder().setMemo(view.memo()).build();
-            Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(requests.name());
+            Workflow.newContinueAsNewStub(RefundWorkflow.class, options).run(requests.keyOnlyRequest());
         }
     }
 
@@ -184,7 +184,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         if (cancelRequest.isCompleted()) {
             // After a cancel request the SDK closes a run as "Canceled", whatever it returns. That would look like a
             // cancelled refund, so replace the run instead.
-            ordinary("cancel refused: go on in a new run").replaceRun();
+            regularStep("cancel refused: go on in a new run").replaceRun();
         }
     }
 }

@@ -50,8 +50,8 @@ class CancelTest {
         assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
         assertThat(fixture.result()).isEqualTo(new RefundResult("cancelled", null, null));
         assertThat(script.asked("cancel"))
-                .containsExactly(RefundOrder.stored("shop", fixture.key)
-                        .signed(ScriptedWorkers.SIGNER.cancel(fixture.parsed().key())));
+                .containsExactly(RefundOrder.keyOnly("shop", fixture.key)
+                        .signed(ScriptedWorkers.SIGNER.signCancel(fixture.parsed().key())));
     }
 
     @Test
@@ -77,7 +77,7 @@ class CancelTest {
     @ValueSource(booleans = {true, false})
     void a_cancel_does_not_overtake_an_acceptance(boolean ofTheRunsOwnOrder) {
         script.on("accept", databaseDown(DAY)).on("claim", databaseDown(DAY));
-        WorkflowStub run = fixture.start(ofTheRunsOwnOrder ? fixture.order : RefundOrder.stored("shop", fixture.key));
+        WorkflowStub run = fixture.start(ofTheRunsOwnOrder ? fixture.order : RefundOrder.keyOnly("shop", fixture.key));
         run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order);
 
         run.startUpdate("cancel", WorkflowUpdateStage.ACCEPTED, CancelResult.class, "signature");

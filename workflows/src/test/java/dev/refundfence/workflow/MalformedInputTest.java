@@ -41,7 +41,7 @@ class MalformedInputTest {
                 Map.of(),
                 Map.of("amountMinor", "all of it"),
                 Map.of("scope", "shop", "operationKey", "k", "paymentId", "p", "amountMinor", 12.5, "currency", "EUR"),
-                RefundOrder.stored("Shop", "a/b"),
+                RefundOrder.keyOnly("Shop", "a/b"),
                 RefundOrder.of("shop", "k", null, Long.MIN_VALUE, "XXX"),
                 RefundOrder.of("shop", "k", "\u20ac\n".repeat(5_000), 1, "?"));
     }

@@ -44,7 +44,7 @@ class PaymentTest {
                 .on("register", RegisterResult.refused(RefusalCode.PAYMENT_CONFLICT, "another payment"));
 
         assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Registered());
-        assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.Same());
+        assertThat(fixture.refunds.register(payment)).isEqualTo(new Registration.AlreadyRegistered());
         assertThat(fixture.refunds.register(payment))
                 .isEqualTo(new Registration.Refused("payment_conflict", "another payment"));
         assertThat(script.asked("register")).extracting("paymentId").containsOnly(fixture.key);

@@ -72,7 +72,7 @@ class RealServerTest {
 
     private StatusOrder question(long waitMs) {
         var unsigned = new StatusOrder("shop", fixture.key, "nonce", waitMs, null);
-        return new StatusOrder("shop", fixture.key, "nonce", waitMs, ScriptedWorkers.SIGNER.status(unsigned));
+        return new StatusOrder("shop", fixture.key, "nonce", waitMs, ScriptedWorkers.SIGNER.signStatus(unsigned));
     }
 
     /** The third part of the id lets the workers find this test's script. */

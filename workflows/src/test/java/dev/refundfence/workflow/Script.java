@@ -149,7 +149,7 @@ final class Script {
     }
 
     private String summary(StatusOrder order) {
-        return ScriptedWorkers.SIGNER.summary(document(order), order.signature());
+        return ScriptedWorkers.SIGNER.signAnswer(document(order), order.signature());
     }
 
     private String document(StatusOrder order) {

@@ -116,8 +116,8 @@ final class WorkflowFixture implements AutoCloseable {
 
     /** As the client sends it. */
     RefundOrder order(long amountMinor) {
-        RefundOrder order = RefundOrders.of(parsed(amountMinor));
-        return order.signed(ScriptedWorkers.SIGNER.refund(order));
+        RefundOrder order = RefundOrders.toWireForm(parsed(amountMinor));
+        return order.signed(ScriptedWorkers.SIGNER.signRefund(order));
     }
 
     RefundRequest parsed() {
@@ -151,7 +151,7 @@ final class WorkflowFixture implements AutoCloseable {
     }
 
     WorkflowStub newest() {
-        return client.newUntypedWorkflowStub(WorkflowIds.of(parsed().key()));
+        return client.newUntypedWorkflowStub(WorkflowIds.forRefund(parsed().key()));
     }
 
     /** Of the newest run; unlike {@link #await}, starts none. */
@@ -176,7 +176,7 @@ final class WorkflowFixture implements AutoCloseable {
     }
 
     WorkflowExecutionHistory history() {
-        return client.fetchHistory(WorkflowIds.of(parsed().key()));
+        return client.fetchHistory(WorkflowIds.forRefund(parsed().key()));
     }
 
     List<HistoryEvent> events(Predicate<HistoryEvent> which) {

@@ -36,7 +36,7 @@ public record Batch(
         List<String> header,
         String format,
         State state,
-        @Nullable Pause pause,
+        @Nullable PauseReason pause,
         @Nullable String note,
         int lines,
         int checkedLines,
@@ -59,7 +59,7 @@ public record Batch(
         CHECKED,
         /** Lines are turned into refunds and sent, until the batch is paused or its last refund has ended. */
         RUNNING,
-        /** The batch is stopped for one of the reasons in {@link Pause}. */
+        /** The batch is stopped for one of the reasons in {@link PauseReason}. */
         PAUSED,
         /** Every line has a final outcome: paid, failed, refused or skipped. */
         FINISHED,
@@ -68,13 +68,13 @@ public record Batch(
     }
 
     /** Why a batch is paused. A resume ends any pause, and some pauses also end by themselves. */
-    public enum Pause implements Worded {
+    public enum PauseReason implements Worded {
         /** An operator paused it, and only an operator can resume it. */
         OPERATOR,
         /** Its caller paused it. */
         CALLER,
         /** Six of its first ten refunds failed, or went to review, for the same cause. The note names it. */
-        FAILING_ALIKE,
+        EARLY_FAILURES,
         /** The merchant's balance ran out at the provider that the note names. A reported top-up resumes it. */
         LOW_BALANCE,
         /**

@@ -43,7 +43,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     boolean acceptChunk(BatchesRecord batch, boolean mayHaveRun) {
         List<CheckedLine> lines = transactions.read(sql -> readChunk(sql, batch));
         List<CheckedLine> payable =
-                lines.stream().filter(line -> line.verdict().pays()).toList();
+                lines.stream().filter(line -> line.verdict().isPayable()).toList();
         Map<String, RegisterAnswer.Refused> unregistered = new PaymentIntake(transactions)
                 .registerAll(
                         batch.getScope(),
@@ -93,13 +93,13 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
 
     private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {
         // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
-        int limit = BatchRows.pause(batch) == Batch.Pause.DAILY_LIMIT ? 1 : CHUNK;
+        int limit = BatchRows.pause(batch) == Batch.PauseReason.DAILY_LIMIT ? 1 : CHUNK;
         List<CheckedLine> lines = CheckedLine.page(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
         int end = 0;
         for (int payable = 0;
                 end < lines.size() && !(isBeforeTrial(batch) && payable == BatchRows.TRIAL_LINES);
                 end++) {
-            payable += lines.get(end).verdict().pays() ? 1 : 0;
+            payable += lines.get(end).verdict().isPayable() ? 1 : 0;
         }
         return lines.subList(0, end);
     }
@@ -115,14 +115,14 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
      */
     private void recordRefusedRequests(String scope, List<CheckedLine> lines) {
         List<String> knownKeys = lines.stream()
-                .filter(line -> line.verdict() == Verdict.KNOWN)
+                .filter(line -> line.verdict() == LineVerdict.KNOWN)
                 .flatMap(line -> Stream.ofNullable(line.key()))
                 .toList();
         Stream<String> ofOperators = transactions.read(sql -> Jobs.findAll(sql, scope, knownKeys)).values().stream()
-                .filter(RefundIntake::isOperatorsUnpaid)
+                .filter(RefundIntake::isUnpaidOperatorRequest)
                 .map(RefundJobsRecord::getPaymentId);
         Stream<String> refused = lines.stream()
-                .filter(line -> line.verdict() == Verdict.REFUSED)
+                .filter(line -> line.verdict() == LineVerdict.REFUSED)
                 .flatMap(line -> Stream.ofNullable(line.checked().getPaymentId()));
         Stream.concat(ofOperators, refused).distinct().forEach(paymentId -> intake.noteRefusal(scope, paymentId));
     }
@@ -165,7 +165,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             case AcceptAnswer.Accepted accepted -> {
                 return;
             }
-            case AcceptAnswer.AlreadyAccepted known -> change.setVerdict(Verdict.KNOWN.word());
+            case AcceptAnswer.AlreadyAccepted known -> change.setVerdict(LineVerdict.KNOWN.word());
             case AcceptAnswer.Conflict conflict ->
                 CheckedLine.refuse(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
             case AcceptAnswer.Refused refused
@@ -185,8 +185,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     /** Saves the row. Pauses the batch if a line has hit the daily limit, and ends that pause if none has. */
     private static void saveWithDailyLimitPause(DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
         if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {
-            BatchRows.changeToPaused(sql, row, Batch.Pause.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
-        } else if (overLimit == null && BatchRows.pause(row) == Batch.Pause.DAILY_LIMIT) {
+            BatchRows.changeToPaused(sql, row, Batch.PauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
+        } else if (overLimit == null && BatchRows.pause(row) == Batch.PauseReason.DAILY_LIMIT) {
             BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
         } else {
             row.update();

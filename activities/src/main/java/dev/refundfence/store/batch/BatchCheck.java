@@ -22,7 +22,7 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Duration;
@@ -89,7 +89,7 @@ final class BatchCheck {
                 requests.values().stream().map(BatchLine.Request::paymentId).toList(),
                 requests.values().stream()
                         .flatMap(request -> Stream.ofNullable(request.payment()))
-                        .map(payment -> payment.at().providerPaymentId())
+                        .map(payment -> payment.providerRef().providerPaymentId())
                         .toList());
         long began = System.nanoTime();
         List<BatchVerdictsRecord> verdicts = new ArrayList<>();
@@ -107,7 +107,7 @@ final class BatchCheck {
             }
         }
         if (verdicts.isEmpty() && batch.getNote() == null) {
-            transactions.writeBookkeeping(sql -> sql.update(BATCHES)
+            transactions.writeHousekeeping(sql -> sql.update(BATCHES)
                     .set(
                             BATCHES.NOTE,
                             "the check waits for a provider that must be asked about a payment, and does not answer")
@@ -139,19 +139,19 @@ final class BatchCheck {
     private void check(BatchLinesRecord line, BatchLine.@Nullable Request request, BatchVerdictsRecord verdict) {
         List<Integer> firstLineOfEachVariant = firstLinesByKey.getOrDefault(line.getOperationKey(), List.of());
         if (request == null) {
-            CheckedLine.refuse(verdict, line.getFaultCode(), line.getFault());
+            CheckedLine.refuse(verdict, line.getErrorCode(), line.getErrorMessage());
         } else if (firstLineOfEachVariant.size() > 1) {
             CheckedLine.refuse(
                     verdict,
                     LineResult.KEY_REPEATED,
                     "operation_key: another line has this key with other values; give each refund its own key, or delete the wrong line");
         } else if (!firstLineOfEachVariant.contains(line.getLine())) {
-            verdict.setVerdict(Verdict.DUPLICATE.word());
+            verdict.setVerdict(LineVerdict.DUPLICATE.word());
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
         } else if (request.payment() == null) {
             checkRefund(request, payments.entry(request.paymentId()), verdict);
         } else {
-            Payment carried = paymentOrRefuse(providers.identify(request.payment(), payments), verdict)
+            Payment carried = paymentOrRefuse(providers.previewRegistration(request.payment(), payments), verdict)
                     .map(StoredPayment::payment)
                     .orElse(null);
             if (carried != null) {
@@ -164,7 +164,7 @@ final class BatchCheck {
     private static Optional<StoredPayment> paymentOrRefuse(RegisterAnswer answer, BatchVerdictsRecord verdict) {
         return switch (answer) {
             case RegisterAnswer.Registered(StoredPayment payment) -> Optional.of(payment);
-            case RegisterAnswer.Same(StoredPayment payment) -> Optional.of(payment);
+            case RegisterAnswer.AlreadyRegistered(StoredPayment payment) -> Optional.of(payment);
             case RegisterAnswer.Refused(RefusalCode code, String message) -> {
                 CheckedLine.refuse(verdict, code.word(), message);
                 yield Optional.empty();
@@ -179,7 +179,7 @@ final class BatchCheck {
             return known;
         }
         verdict.setCapturedMinor(captured);
-        return known == null ? new Entry(Balances.newRow(carried), null) : known.withCapturedAtLeast(captured);
+        return known == null ? new Entry(PaymentTables.newRow(carried), null) : known.withCapturedAtLeast(captured);
     }
 
     private void checkRefund(BatchLine.Request line, @Nullable Entry payment, BatchVerdictsRecord verdict) {
@@ -212,7 +212,7 @@ final class BatchCheck {
         if (stored == null) {
             checkNewRefund(request, payment, verdict);
         } else if (stored.getRequestHash().equals(request.hash())) {
-            verdict.setVerdict(Verdict.KNOWN.word());
+            verdict.setVerdict(LineVerdict.KNOWN.word());
         } else {
             CheckedLine.refuse(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
         }
@@ -221,7 +221,7 @@ final class BatchCheck {
     /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as refused and returns null. */
     private @Nullable Long resolveAmountAll(Entry payment, BatchVerdictsRecord verdict) {
         if (payment.books == null) {
-            Optional<StoredPayment> shown = paymentOrRefuse(providers.readBalance(Balances.payment(payment.row)), verdict);
+            Optional<StoredPayment> shown = paymentOrRefuse(providers.previewBalance(PaymentTables.toPayment(payment.row)), verdict);
             if (shown.isEmpty()) {
                 return null;
             }
@@ -257,7 +257,7 @@ final class BatchCheck {
         totals.put(
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
-        verdict.setVerdict((payments.looksRepeated(payment, minor) ? Verdict.LOOKS_REPEATED : Verdict.READY).word());
+        verdict.setVerdict((payments.looksRepeated(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY).word());
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);
@@ -269,7 +269,7 @@ final class BatchCheck {
         List<BatchReports.Total> sums = totals.values().stream()
                 .map(total -> isComplete ? withBalanceAndDuration(total) : total)
                 .toList();
-        return transactions.writeBookkeeping(sql -> {
+        return transactions.writeHousekeeping(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
             if (BatchRows.state(row) != Batch.State.CHECKING
                     || !row.getCheckedLines().equals(batch.getCheckedLines())) {

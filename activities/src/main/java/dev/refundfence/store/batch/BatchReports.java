@@ -8,7 +8,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Worded;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -74,7 +74,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     public record Preview(
             Batch batch,
             List<Total> totals,
-            Map<Verdict, Integer> lines,
+            Map<LineVerdict, Integer> lines,
             Duration duration,
             Map<String, Long> dailyLimitLeft) {}
 
@@ -88,20 +88,20 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     public record Progress(
             Batch batch,
             Map<LineResult.Outcome, Integer> lines,
-            List<Group> needsPerson,
+            List<CauseCount> needsPerson,
             @Nullable Instant expectedEnd) {}
 
     /** How many lines wait for one cause, such as {@code review_insufficient_balance}; see {@link WaitingRefunds}. */
-    public record Group(String cause, int lines) {}
+    public record CauseCount(String cause, int lines) {}
 
     /** One point of the progress chart: how many refunds were paid by then, and how many had ended unpaid. */
-    public record Point(Instant at, int paid, int unpaid) {}
+    public record ChartPoint(Instant at, int paid, int unpaid) {}
 
     /** What the batch would pay, for the person or caller who decides whether to start it. */
     public Preview preview(long id) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
-            Map<Verdict, Integer> lines = verdicts(sql, id);
+            Map<LineVerdict, Integer> lines = verdicts(sql, id);
             return new Preview(Batch.of(row), BatchRows.totals(row), lines, duration(row), dailyLimitLeft(sql, row));
         });
     }
@@ -128,23 +128,23 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     static Progress progress(DSLContext sql, BatchesRecord row) {
         Map<LineResult.Outcome, Integer> lines = new EnumMap<>(LineResult.Outcome.class);
         Stream.of(LineResult.Outcome.values()).forEach(outcome -> lines.put(outcome, 0));
-        List<Group> groups = sql.select(REFUND_JOBS.BATCH_STATUS, DSL.count())
+        List<CauseCount> groups = sql.select(REFUND_JOBS.BATCH_STATUS, DSL.count())
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .where(REFUND_JOBS.BATCH_ID.eq(row.getId()))
                 .groupBy(REFUND_JOBS.BATCH_STATUS)
-                .fetch(Records.mapping(Group::new));
+                .fetch(Records.mapping(CauseCount::new));
         groups.forEach(group -> lines.merge(LineResult.Outcome.of(group.cause()), group.lines(), Integer::sum));
         verdicts(sql, row.getId()).forEach((verdict, count) -> {
-            if (!verdict.pays()) {
+            if (!verdict.isPayable()) {
                 lines.merge(outcome(verdict), count, Integer::sum);
             }
         });
         int unaccepted = row.getLineCount()
                 - lines.values().stream().mapToInt(Integer::intValue).sum();
         lines.merge(outcomeOfUnaccepted(row), unaccepted, Integer::sum);
-        List<Group> needsPerson = groups.stream()
+        List<CauseCount> needsPerson = groups.stream()
                 .filter(group -> LineResult.Outcome.of(group.cause()) == LineResult.Outcome.NEEDS_PERSON)
-                .sorted(Comparator.comparingInt(Group::lines).reversed())
+                .sorted(Comparator.comparingInt(CauseCount::lines).reversed())
                 .toList();
         int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
         boolean moves = waiting > 0 && BatchRows.state(row) == Batch.State.RUNNING;
@@ -169,7 +169,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * The progress chart: {@code steps} + 1 evenly spaced points from the batch's start until now, or until its end.
      * Empty before the start.
      */
-    public List<Point> series(long id, int steps) {
+    public List<ChartPoint> series(long id, int steps) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
             Instant start = row.getStartedAt();
@@ -192,10 +192,10 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                         int[] counts = LineResult.Outcome.of(group.value1()) == LineResult.Outcome.PAID ? paid : unpaid;
                         counts[Math.clamp(group.value2(), 0, steps - 1)] += group.value3();
                     });
-            List<Point> points = new ArrayList<>(List.of(new Point(start, 0, 0)));
+            List<ChartPoint> points = new ArrayList<>(List.of(new ChartPoint(start, 0, 0)));
             for (int i = 0; i < steps; i++) {
-                Point last = points.getLast();
-                points.add(new Point(
+                ChartPoint last = points.getLast();
+                points.add(new ChartPoint(
                         last.at().plus(micros, ChronoUnit.MICROS), last.paid() + paid[i], last.unpaid() + unpaid[i]));
             }
             return points;
@@ -207,7 +207,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * time. The cause may be a step that keeps failing, a dead thread, or a provider that does not answer the check. A
      * batch that waits for a person or for its refunds is not stuck.
      */
-    public static List<Long> stuck(DSLContext sql, Instant since) {
+    public static List<Long> stuckBatchIds(DSLContext sql, Instant since) {
         return sql
                 .selectFrom(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CHANGED_AT.lt(since))
@@ -232,7 +232,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     /**
      * The keys of the batch's oldest open refunds that wait for {@code cause}, so that they can be decided together.
      */
-    public List<RefundKey> refundsOf(long id, String cause, int limit) {
+    public List<RefundKey> openRefundsByCause(long id, String cause, int limit) {
         return transactions.read(sql -> sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .where(REFUND_JOBS.BATCH_ID.eq(id), REFUND_JOBS.BATCH_STATUS.eq(cause), REFUND_JOBS.CLOSED_AT.isNull())
                 .orderBy(REFUND_JOBS.ID)
@@ -255,7 +255,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * @param verdict null for all
      * @param afterLine the {@link LineResult#line} of the previous page's last line; 0 for the first page
      */
-    public List<LineResult> lines(long id, @Nullable Verdict verdict, int afterLine, int limit) {
+    public List<LineResult> lines(long id, @Nullable LineVerdict verdict, int afterLine, int limit) {
         return transactions.read(sql -> {
             BatchesRecord batch = row(sql, id);
             List<CheckedLine> lines = CheckedLine.page(sql, id, verdict, afterLine, limit);
@@ -267,7 +267,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                             .toList());
             return lines.stream()
                     .map(line ->
-                            result(batch, line, line.verdict() == Verdict.REFUSED ? null : refunds.get(line.key())))
+                            result(batch, line, line.verdict() == LineVerdict.REFUSED ? null : refunds.get(line.key())))
                     .toList();
         });
     }
@@ -275,7 +275,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     private static LineResult result(BatchesRecord batch, CheckedLine line, @Nullable RefundJobsRecord refund) {
         BatchVerdictsRecord checked = line.checked();
         LineResult.Outcome outcome;
-        if (!line.verdict().pays()) {
+        if (!line.verdict().isPayable()) {
             outcome = outcome(line.verdict());
         } else if (refund != null && batch.getId().equals(refund.getBatchId())) {
             outcome = LineResult.Outcome.of(refund.getBatchStatus());
@@ -287,10 +287,10 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         if (refund != null) {
             code = refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode();
         }
-        if (refund != null && line.verdict() == Verdict.KNOWN) {
+        if (refund != null && line.verdict() == LineVerdict.KNOWN) {
             boolean isUnpaid = refund.getClosedAt() != null
                     && RefundState.of(refund.getState()) != RefundState.SUCCEEDED
-                    && !Cause.PAID_ANOTHER_WAY.word().equals(code);
+                    && !TransitionCause.PAID_ANOTHER_WAY.word().equals(code);
             message = isUnpaid
                     ? "operation_key: its refund is " + refund.getState()
                             + " and stays so; if it is still owed, use a new key"
@@ -321,8 +321,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .toList();
     }
 
-    private static LineResult.Outcome outcome(Verdict unpayable) {
-        return unpayable == Verdict.REFUSED ? LineResult.Outcome.REFUSED : LineResult.Outcome.SKIPPED;
+    private static LineResult.Outcome outcome(LineVerdict unpayable) {
+        return unpayable == LineVerdict.REFUSED ? LineResult.Outcome.REFUSED : LineResult.Outcome.SKIPPED;
     }
 
     private static LineResult.Outcome outcomeOfUnaccepted(BatchesRecord row) {
@@ -335,14 +335,14 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.in(CLOSED));
     }
 
-    static Map<Verdict, Integer> verdicts(DSLContext sql, long id) {
-        Map<Verdict, Integer> lines = new EnumMap<>(Verdict.class);
-        Stream.of(Verdict.values()).forEach(verdict -> lines.put(verdict, 0));
+    static Map<LineVerdict, Integer> verdicts(DSLContext sql, long id) {
+        Map<LineVerdict, Integer> lines = new EnumMap<>(LineVerdict.class);
+        Stream.of(LineVerdict.values()).forEach(verdict -> lines.put(verdict, 0));
         sql.select(BATCH_VERDICTS.VERDICT, DSL.count())
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(id))
                 .groupBy(BATCH_VERDICTS.VERDICT)
-                .forEach(group -> lines.put(Worded.parse(Verdict.class, group.value1()), group.value2()));
+                .forEach(group -> lines.put(Worded.parse(LineVerdict.class, group.value1()), group.value2()));
         return lines;
     }
 

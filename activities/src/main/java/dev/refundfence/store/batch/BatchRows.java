@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.BATCHES;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
@@ -32,13 +32,13 @@ final class BatchRows {
         return Worded.parse(Batch.State.class, row.getState());
     }
 
-    static Batch.@Nullable Pause pause(BatchesRecord row) {
-        return row.getPause() == null ? null : Worded.parse(Batch.Pause.class, row.getPause());
+    static Batch.@Nullable PauseReason pause(BatchesRecord row) {
+        return row.getPause() == null ? null : Worded.parse(Batch.PauseReason.class, row.getPause());
     }
 
     /** Whether the batch's refunds may be sent. The daily limit stops only the acceptance of further lines. */
     static boolean maySend(BatchesRecord row) {
-        return state(row) == Batch.State.RUNNING || pause(row) == Batch.Pause.DAILY_LIMIT;
+        return state(row) == Batch.State.RUNNING || pause(row) == Batch.PauseReason.DAILY_LIMIT;
     }
 
     /** Whether some lines still have to be turned into refunds or, in a cancelled batch, to be cancelled. */
@@ -59,14 +59,14 @@ final class BatchRows {
         row.update();
     }
 
-    static void changeToPaused(DSLContext sql, BatchesRecord row, Batch.Pause pause, String actor, @Nullable String note) {
+    static void changeToPaused(DSLContext sql, BatchesRecord row, Batch.PauseReason pause, String actor, @Nullable String note) {
         row.setPause(pause.word());
         changeState(sql, row, Batch.State.PAUSED, actor, note);
     }
 
     /** Cuts a text to the 500 characters that the columns for notes and error messages hold. */
     static @Nullable String truncate(@Nullable String text) {
-        return Bounded.orNull(text, TEXT_LENGTH);
+        return Truncate.textOrNull(text, TEXT_LENGTH);
     }
 
     static List<BatchReports.Total> totals(BatchesRecord row) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Does the background work of all open batches, one bounded step of each in turn (docs/explanation/batches.md). It
  * remembers nothing between steps. A step commits only if the batch's line cursor is still the one that it has read. So
  * a process may die at any point, and any number may run at once. A failed step is retried, and
- * {@link BatchReports#stuck} reports a batch whose steps keep failing. Thread-safe.
+ * {@link BatchReports#stuckBatchIds} reports a batch whose steps keep failing. Thread-safe.
  */
 public final class BatchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
@@ -150,9 +150,9 @@ public final class BatchRunner {
 
     // Called only after a step has made progress, so that a runner whose steps fail does not keep others from trying.
     private void takeLease(BatchesRecord batch) {
-        transactions.writeBookkeeping(sql -> sql.update(BATCHES)
+        transactions.writeHousekeeping(sql -> sql.update(BATCHES)
                 .set(BATCHES.RUNNER, name)
-                .set(BATCHES.RUNNER_UNTIL, DatabaseClock.in(lease))
+                .set(BATCHES.RUNNER_UNTIL, DatabaseClock.nowPlus(lease))
                 .where(BATCHES.ID.eq(batch.getId()))
                 .execute());
     }

@@ -13,7 +13,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.outbox.RefundEvent;
+import dev.refundfence.store.outbox.OutboxWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -48,16 +48,16 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
             end();
             return true;
         }
-        Batch.Pause pause = BatchRows.pause(row);
+        Batch.PauseReason pause = BatchRows.pause(row);
         if (BatchRows.state(row) == Batch.State.CANCELLED
-                || pause == Batch.Pause.OPERATOR
-                || pause == Batch.Pause.FAILOVER) {
+                || pause == Batch.PauseReason.OPERATOR
+                || pause == Batch.PauseReason.FAILOVER) {
             return false;
         }
         if (epoch > row.getEpoch()) {
-            return pause(Batch.Pause.FAILOVER, null);
+            return pause(Batch.PauseReason.FAILOVER, null);
         }
-        if (pause == Batch.Pause.LOW_BALANCE && LowBalances.providerOf(sql, row.getId(), Instant.EPOCH) == null) {
+        if (pause == Batch.PauseReason.LOW_BALANCE && LowBalances.providerLackingBalance(sql, row.getId(), Instant.EPOCH) == null) {
             BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
             return true;
         }
@@ -65,10 +65,10 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
             return false;
         }
         // Only low-balance refusals since the last state change count. Otherwise a resumed batch would pause at once.
-        String lacksBalance = LowBalances.providerOf(sql, row.getId(), row.getChangedAt());
+        String lacksBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
         return lacksBalance == null
                 ? row.getTrialUntil() != null && evaluateTrial()
-                : pause(Batch.Pause.LOW_BALANCE, lacksBalance);
+                : pause(Batch.PauseReason.LOW_BALANCE, lacksBalance);
     }
 
     /**
@@ -99,7 +99,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         }
         row.setOnTrial(false);
         row.setTrialUntil(null);
-        return failAlike ? pause(Batch.Pause.FAILING_ALIKE, commonest.getKey()) : row.update() == 1;
+        return failAlike ? pause(Batch.PauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
     }
 
     // The trial is the wait for the results of the batch's first ten refunds. The dispatcher admits no refund that
@@ -115,7 +115,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         };
     }
 
-    private boolean pause(Batch.Pause pause, @Nullable String note) {
+    private boolean pause(Batch.PauseReason pause, @Nullable String note) {
         BatchRows.changeToPaused(sql, row, pause, Transitions.SYSTEM_ACTOR, note);
         Transactions.afterCommit(
                 sql, () -> LOG.warn("batch_paused: batch {} has paused itself: {}", row.getId(), pause.word()));
@@ -147,6 +147,6 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         BatchReports.progress(sql, row).lines().forEach((outcome, lines) -> outcomes.put(outcome.word(), lines));
         event.put("created_at", row.getCreatedAt().toString());
         event.put("ended_at", row.getEndedAt().toString());
-        RefundEvent.publishBatch(sql, "batch.finished", row.getScope(), event, row.getEndedAt());
+        OutboxWriter.publishBatch(sql, "batch.finished", row.getScope(), event, row.getEndedAt());
     }
 }

@@ -3,7 +3,7 @@ package dev.refundfence.store.batch;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.BATCH_LINES;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Scope;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.schema.tables.records.BatchLinesRecord;
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record BatchUploads(Transactions transactions) {
     /** The most lines that a file may have, without its header. */
-    public static final int MOST_LINES = 1_000_000;
+    public static final int MAX_LINES = 1_000_000;
 
     /** The most characters that the cells of one line may have together. */
-    public static final int LONGEST_LINE = 8_000;
+    public static final int MAX_LINE_LENGTH = 8_000;
 
     private static final int CHUNK = 500;
     private static final int NAME_LENGTH = 200;
@@ -45,7 +45,7 @@ public record BatchUploads(Transactions transactions) {
      * @param header the cells of the first row
      * @param format the column separator, which the result file reuses
      */
-    public record File(Scope scope, @Nullable String operator, String name, List<String> header, String format) {}
+    public record FileInfo(Scope scope, @Nullable String operator, String name, List<String> header, String format) {}
 
     /** The result of an upload. {@code isNew} is false if the caller already had a batch with the same bytes. */
     public record Uploaded(Batch batch, boolean isNew) {}
@@ -54,10 +54,10 @@ public record BatchUploads(Transactions transactions) {
      * Stores the lines, and leaves the batch to be checked in the background. If {@code lines} or the database throws,
      * the upload never becomes a batch, and can simply be repeated.
      *
-     * @param lines 1 to {@link #MOST_LINES} lines of at most {@link #LONGEST_LINE} characters
+     * @param lines 1 to {@link #MAX_LINES} lines of at most {@link #MAX_LINE_LENGTH} characters
      * @param sha256 of the file's bytes, in lower-case hex
      */
-    public Uploaded upload(File file, Iterator<BatchLine> lines, String sha256) {
+    public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String sha256) {
         Optional<Uploaded> earlier = find(file.scope(), sha256);
         if (earlier.isPresent()) {
             return earlier.get();
@@ -84,11 +84,11 @@ public record BatchUploads(Transactions transactions) {
                 .map(first -> new Uploaded(Batch.of(first), false));
     }
 
-    private static long insert(DSLContext sql, File file) {
+    private static long insert(DSLContext sql, FileInfo file) {
         Instant now = DatabaseClock.read(sql);
         BatchesRecord row = sql.newRecord(BATCHES);
         row.setScope(file.scope().value());
-        row.setName(Bounded.text(file.name(), NAME_LENGTH));
+        row.setName(Truncate.text(file.name(), NAME_LENGTH));
         row.setUploadedBy(file.operator());
         row.setHeader(BatchRows.json(file.header()));
         row.setFormat(file.format());
@@ -118,10 +118,10 @@ public record BatchUploads(Transactions transactions) {
                 row.setRequest(BatchRows.json(request));
                 row.setFingerprint(fingerprint(request));
             }
-            case BatchLine.Faulty faulty -> {
+            case BatchLine.Invalid faulty -> {
                 row.setOperationKey(faulty.key() == null ? null : faulty.key().value());
-                row.setFaultCode(faulty.code());
-                row.setFault(BatchRows.truncate(faulty.message()));
+                row.setErrorCode(faulty.code());
+                row.setErrorMessage(BatchRows.truncate(faulty.message()));
                 row.setFingerprint("");
             }
         }
@@ -137,7 +137,7 @@ public record BatchUploads(Transactions transactions) {
 
     /** Stores a chunk after the first {@code stored} lines, and returns the new number of lines. */
     private int append(long id, int stored, List<BatchLinesRecord> chunk) {
-        return transactions.writeBookkeeping(sql -> {
+        return transactions.writeHousekeeping(sql -> {
             BatchesRecord row = lockUpload(sql, id, stored);
             PlainSql.insertAll(sql, chunk);
             row.setLineCount(stored + chunk.size());
@@ -171,7 +171,7 @@ public record BatchUploads(Transactions transactions) {
 
     /** Deletes a chunk of an upload that has been unfinished for an hour. Returns whether lines are left to delete. */
     boolean deleteIfAbandoned(long id) {
-        return transactions.writeBookkeeping(sql -> {
+        return transactions.writeHousekeeping(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
             Instant now = DatabaseClock.read(sql);
             if (row == null || !isAbandoned(row, now)) {

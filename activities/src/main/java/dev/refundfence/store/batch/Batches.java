@@ -11,7 +11,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.VisibleCallers;
-import dev.refundfence.store.review.Staff;
+import dev.refundfence.store.review.OperatorPermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Finds batches, and carries out what people and callers decide about them. Each command is one write to the batch's row, however many
  * lines it has, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
-public record Batches(Transactions transactions, Staff staff) {
+public record Batches(Transactions transactions, OperatorPermissions staff) {
     private static final Condition IS_UPLOADED = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
 
     /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
@@ -48,11 +48,11 @@ public record Batches(Transactions transactions, Staff staff) {
         record Done(Batch batch) implements Answer {}
 
         /** Nothing was changed. {@code message} names the fix, in English. */
-        record Refused(Obstacle obstacle, String message) implements Answer {}
+        record Refused(RefusalReason reason, String message) implements Answer {}
     }
 
     /** Why a command is refused. */
-    public enum Obstacle implements Worded {
+    public enum RefusalReason implements Worded {
         /** There is no such batch, or it is another caller's. */
         NOT_FOUND,
         /** The operator lacks the role, or only an operator may do this. */
@@ -73,7 +73,7 @@ public record Batches(Transactions transactions, Staff staff) {
     public Optional<Batch> find(long id) {
         return transactions
                 .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), IS_UPLOADED))
-                .filter(row -> VisibleCallers.include(row.getScope()))
+                .filter(row -> VisibleCallers.isVisible(row.getScope()))
                 .map(Batch::of);
     }
 
@@ -92,7 +92,7 @@ public record Batches(Transactions transactions, Staff staff) {
     }
 
     /** At most {@code limit} batches that have not ended, of all callers, the newest first. */
-    public List<Batch> open(int limit) {
+    public List<Batch> listOpen(int limit) {
         return list(BATCHES.ENDED_AT.isNull(), limit);
     }
 
@@ -113,27 +113,27 @@ public record Batches(Transactions transactions, Staff staff) {
     public Answer start(long id, Actor actor, String digest) {
         return command(id, actor, (sql, row) -> {
             String operator = actor.operator();
-            if (operator != null && !staff.has(operator, Staff.Role.APPROVER)) {
-                return refuse(Obstacle.NOT_ALLOWED, "approving a batch needs the role approver");
+            if (operator != null && !staff.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
+                return refuse(RefusalReason.NOT_ALLOWED, "approving a batch needs the role approver");
             }
             if (operator != null && operator.equalsIgnoreCase(row.getUploadedBy())) {
-                return refuse(Obstacle.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
+                return refuse(RefusalReason.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
             }
             if (row.getDigest() == null || BatchRows.state(row) == Batch.State.CANCELLED) {
                 return wrongState(row, "started");
             }
             if (!row.getDigest().equals(digest)) {
-                return refuse(Obstacle.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
+                return refuse(RefusalReason.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
             }
             if (row.getStartedAt() != null) {
                 return null;
             }
             if (operator == null && row.getNeedsApproval()) {
-                return refuse(Obstacle.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
+                return refuse(RefusalReason.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
             }
-            if (row.getUploadedBy() != null && !staff.has(row.getUploadedBy(), Staff.Role.REVIEWER)) {
+            if (row.getUploadedBy() != null && !staff.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
                 return refuse(
-                        Obstacle.AUTHOR_REMOVED,
+                        RefusalReason.AUTHOR_REMOVED,
                         row.getUploadedBy()
                                 + " is no longer a reviewer; cancel the batch, and if it is right, have a reviewer upload it anew");
             }
@@ -152,7 +152,7 @@ public record Batches(Transactions transactions, Staff staff) {
             if (!isUnderWay(row)) {
                 return wrongState(row, "paused");
             }
-            Batch.Pause pause = actor.operator() == null ? Batch.Pause.CALLER : Batch.Pause.OPERATOR;
+            Batch.PauseReason pause = actor.operator() == null ? Batch.PauseReason.CALLER : Batch.PauseReason.OPERATOR;
             // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
             if (BatchRows.pause(row) != pause && (actor.operator() != null || !needsOperator(row))) {
                 BatchRows.changeToPaused(sql, row, pause, actor.name(), reason);
@@ -171,7 +171,7 @@ public record Batches(Transactions transactions, Staff staff) {
             if (actor.operator() != null) {
                 row.setEpoch(epoch(sql));
             } else if (needsOperator(row)) {
-                return refuse(Obstacle.NOT_ALLOWED, "only an operator can end this pause");
+                return refuse(RefusalReason.NOT_ALLOWED, "only an operator can end this pause");
             }
             BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
             audit(sql, row, actor.operator(), OperatorActions.Kind.RESUME_BATCH, null);
@@ -192,7 +192,7 @@ public record Batches(Transactions transactions, Staff staff) {
                         || BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY));
                 if (mayHaveRun && row.getDigest() == null) {
                     yield refuse(
-                            Obstacle.WRONG_STATE,
+                            RefusalReason.WRONG_STATE,
                             "a failover may have lost this batch's start, so its lines must be looked up: cancel it when"
                                     + " its check has ended");
                 }
@@ -217,14 +217,14 @@ public record Batches(Transactions transactions, Staff staff) {
     // COMMIT went unconfirmed, no instance remembers it, and so none would notice if a failover lost it.
     private Answer command(long id, Actor actor, Command command) {
         if (actor.operator() != null && !staff.mayReject(actor.operator())) {
-            return refuse(Obstacle.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
+            return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
         }
         return transactions.write(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
             if (row == null
-                    || !VisibleCallers.include(row.getScope())
+                    || !VisibleCallers.isVisible(row.getScope())
                     || (actor.operator() == null && !new Scope(row.getScope()).equals(actor.scope()))) {
-                return refuse(Obstacle.NOT_FOUND, "there is no batch " + id);
+                return refuse(RefusalReason.NOT_FOUND, "there is no batch " + id);
             }
             Answer refusal = command.apply(sql, row);
             return refusal == null ? new Answer.Done(Batch.of(row)) : refusal;
@@ -236,10 +236,10 @@ public record Batches(Transactions transactions, Staff staff) {
     }
 
     private static boolean needsOperator(BatchesRecord row) {
-        Batch.Pause pause = BatchRows.pause(row);
-        return pause == Batch.Pause.OPERATOR
-                || pause == Batch.Pause.FAILOVER
-                || (pause == Batch.Pause.FAILING_ALIKE && row.getUploadedBy() != null);
+        Batch.PauseReason pause = BatchRows.pause(row);
+        return pause == Batch.PauseReason.OPERATOR
+                || pause == Batch.PauseReason.FAILOVER
+                || (pause == Batch.PauseReason.EARLY_FAILURES && row.getUploadedBy() != null);
     }
 
     private static long epoch(DSLContext sql) {
@@ -250,10 +250,10 @@ public record Batches(Transactions transactions, Staff staff) {
     }
 
     private static Answer wrongState(BatchesRecord row, String wanted) {
-        return refuse(Obstacle.WRONG_STATE, "the batch is " + row.getState() + ", so it cannot be " + wanted);
+        return refuse(RefusalReason.WRONG_STATE, "the batch is " + row.getState() + ", so it cannot be " + wanted);
     }
 
-    private static Answer refuse(Obstacle obstacle, String message) {
+    private static Answer refuse(RefusalReason obstacle, String message) {
         return new Answer.Refused(obstacle, message);
     }
 

@@ -21,7 +21,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
             + " WHERE batch_verdicts.batch_id = ? AND batch_verdicts.line > ?%s ORDER BY batch_verdicts.line LIMIT ?";
 
     /** At most {@code limit} lines after {@code afterLine}, in the file's order. A null verdict selects all. */
-    static List<CheckedLine> page(DSLContext sql, long batchId, @Nullable Verdict verdict, int afterLine, int limit) {
+    static List<CheckedLine> page(DSLContext sql, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
         String text = verdict == null
                 ? PAGE.formatted("PRIMARY", "")
                 : PAGE.formatted("ix_batch_verdicts_verdict", " AND verdict = '" + verdict.word() + "'");
@@ -36,8 +36,8 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
                 limit);
     }
 
-    Verdict verdict() {
-        return Verdict.of(checked);
+    LineVerdict verdict() {
+        return LineVerdict.of(checked);
     }
 
     /** The line's operation key; null if the line has no valid one. */
@@ -52,13 +52,13 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         return new Payment(new Scope(scope), checked.getPaymentId(), providerPayment(checked), captured);
     }
 
-    static Payment.At providerPayment(BatchVerdictsRecord checked) {
-        return new Payment.At(checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
+    static Payment.ProviderRef providerPayment(BatchVerdictsRecord checked) {
+        return new Payment.ProviderRef(checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
     }
 
     /** Marks the verdict as refused, in memory only. */
     static void refuse(BatchVerdictsRecord checked, String code, String message) {
-        checked.setVerdict(Verdict.REFUSED.word());
+        checked.setVerdict(LineVerdict.REFUSED.word());
         checked.setCode(code);
         checked.setMessage(BatchRows.truncate(message));
     }

@@ -9,7 +9,7 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CheckedPayments implements KnownPayments {
     private static final List<String> PAYABLE =
-            Stream.of(Verdict.values()).filter(Verdict::pays).map(Verdict::word).toList();
+            Stream.of(LineVerdict.values()).filter(LineVerdict::isPayable).map(LineVerdict::word).toList();
 
     private final Transactions transactions;
     private final long batchId;
@@ -44,7 +44,7 @@ final class CheckedPayments implements KnownPayments {
     private final Set<String> loadedIds = new HashSet<>();
     private final Set<String> loadedProviderIds = new HashSet<>();
     private final Map<String, Entry> byId = new HashMap<>();
-    private final Map<Payment.At, Entry> byProviderPayment = new HashMap<>();
+    private final Map<Payment.ProviderRef, Entry> byProviderPayment = new HashMap<>();
     private final Set<PendingLine> linesOfOtherBatches = new HashSet<>();
 
     private record PendingLine(String paymentId, long amountMinor) {}
@@ -86,9 +86,9 @@ final class CheckedPayments implements KnownPayments {
             }
             return books.refunds().stream()
                             .anyMatch(refund -> refund.amountMinor() == amountMinor
-                                    && (refund.isToldPaid() || !refund.state().isClosed()))
+                                    && (refund.isReportedAsPaid() || !refund.state().isClosed()))
                     || books.outflows().stream()
-                            .anyMatch(outflow -> outflow.counts() && books.counted(outflow) == amountMinor);
+                            .anyMatch(outflow -> outflow.counts() && books.countedMinor(outflow) == amountMinor);
         }
     }
 
@@ -99,7 +99,7 @@ final class CheckedPayments implements KnownPayments {
     }
 
     @Override
-    public Optional<StoredPayment> find(Payment.At at) {
+    public Optional<StoredPayment> find(Payment.ProviderRef at) {
         if (!loadedProviderIds.contains(at.providerPaymentId())) {
             load(List.of(), List.of(at.providerPaymentId()));
         }
@@ -132,7 +132,7 @@ final class CheckedPayments implements KnownPayments {
     /** Adds or replaces the entry, so that later lines of the chunk see it. */
     void put(Entry entry) {
         byId.put(entry.row.getPaymentId(), entry);
-        byProviderPayment.put(Balances.at(entry.row), entry);
+        byProviderPayment.put(PaymentTables.providerRef(entry.row), entry);
     }
 
     /** Loads the payments that have one of these ids of the caller, or one of these ids of the provider. */
@@ -143,7 +143,7 @@ final class CheckedPayments implements KnownPayments {
                 if (row.getScope().equals(scope)) {
                     ids.add(row.getPaymentId());
                 } else {
-                    byProviderPayment.put(Balances.at(row), new Entry(row, null));
+                    byProviderPayment.put(PaymentTables.providerRef(row), new Entry(row, null));
                 }
             }
             ids.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID)
@@ -190,8 +190,8 @@ final class CheckedPayments implements KnownPayments {
     }
 
     private List<Entry> read(DSLContext sql, Set<String> ids) {
-        List<PaymentsRecord> rows = Balances.findAll(sql, scope, ids);
-        Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : Balances.books(sql, scope, rows);
+        List<PaymentsRecord> rows = PaymentTables.findAll(sql, scope, ids);
+        Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, scope, rows);
         Map<String, Entry> entries = new HashMap<>();
         rows.forEach(row -> entries.put(row.getPaymentId(), new Entry(row, books.get(row.getPaymentId()))));
         List<Field<String>> names = List.of(
@@ -210,7 +210,7 @@ final class CheckedPayments implements KnownPayments {
                 .groupBy(names)
                 .forEach(group -> {
                     Payment carried = CheckedLine.payment(scope, group.into(BATCH_VERDICTS));
-                    Entry entry = entries.getOrDefault(carried.paymentId(), new Entry(Balances.newRow(carried), null))
+                    Entry entry = entries.getOrDefault(carried.paymentId(), new Entry(PaymentTables.newRow(carried), null))
                             .withCapturedAtLeast(carried.captured().minor());
                     entry.earlierLinesMinor += group.get(taken).longValueExact();
                     entries.put(carried.paymentId(), entry);

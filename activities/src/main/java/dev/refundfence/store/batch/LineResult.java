@@ -4,7 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.Worded;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.job.Waits;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param key null if the line has no valid key
  * @param paymentId the id under which its payment is registered, or will be; null if that is unknown
  * @param amount with "all that is left" resolved; null if that is unknown
- * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Faulty}, {@link #KEY_REPEATED} or {@link #KEY_CONFLICT};
+ * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, {@link #KEY_REPEATED} or {@link #KEY_CONFLICT};
  *     otherwise its refund's failure code or review reason; null if there is none
  * @param message for a refused line the field and the fix, in English; otherwise an explanation or null
  * @param state of the refund under its key; null for a refused line, and while there is no such refund
@@ -30,7 +30,7 @@ public record LineResult(
         @Nullable String key,
         @Nullable String paymentId,
         @Nullable Money amount,
-        Verdict verdict,
+        LineVerdict verdict,
         Outcome outcome,
         @Nullable String code,
         @Nullable String message,
@@ -66,10 +66,10 @@ public record LineResult(
                 case "failed", "returned" -> FAILED;
                 case "cancelled" -> CANCELLED;
                 default ->
-                    status.startsWith(WaitingRefunds.REVIEW)
+                    status.startsWith(WaitingRefunds.REVIEW_PREFIX)
                                     || status.equals(WaitingRefunds.TOP_UP)
-                                    || status.equals(Waits.cause(Hold.APPROVAL))
-                                    || status.equals(Waits.cause(Hold.WEBHOOK_GAP))
+                                    || status.equals(Waits.waitsForValue(HoldReason.APPROVAL))
+                                    || status.equals(Waits.waitsForValue(HoldReason.WEBHOOK_GAP))
                             ? NEEDS_PERSON
                             : WAITING;
             };

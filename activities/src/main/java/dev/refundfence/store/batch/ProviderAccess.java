@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ProviderAccess {
     /** A dry run of the payment's registration: returns the ids and the amount that it would be registered with. */
-    RegisterAnswer identify(PaymentRequest request, KnownPayments known);
+    RegisterAnswer previewRegistration(PaymentRequest request, KnownPayments known);
 
     /**
      * Asks the provider how much of an unregistered payment it has refunded already, and returns that as the payment's
      * outside amount. The amount is zero if the provider does not show that.
      */
-    RegisterAnswer readBalance(Payment unregistered);
+    RegisterAnswer previewBalance(Payment unregistered);
 
     /** What the merchant has available at the provider, in minor units; null if the provider does not show that. */
     @Nullable

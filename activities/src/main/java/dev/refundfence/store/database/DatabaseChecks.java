@@ -51,7 +51,7 @@ public final class DatabaseChecks {
      * @throws IllegalStateException if the database breaks rules that the fence depends on; lists all of them, each with its fix
      */
     public List<String> run() {
-        List<String> errors = sessionFaults(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS)));
+        List<String> errors = sessionErrors(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS)));
         String schema = schemaError();
         if (schema != null) {
             errors.add(schema);
@@ -60,7 +60,7 @@ public final class DatabaseChecks {
                     + " set useAffectedRows=false, also in any proxy between us and the server");
         }
         if (errors.isEmpty()) {
-            errors.addAll(new EngineProbe(transactions).faults());
+            errors.addAll(new EngineProbe(transactions).findErrors());
         }
         if (!errors.isEmpty()) {
             throw new IllegalStateException("it needs these changes:\n  - " + String.join("\n  - ", errors));
@@ -95,7 +95,7 @@ public final class DatabaseChecks {
 
     private @Nullable String schemaError() {
         try {
-            ValidateResult found = Schema.known(login).validateWithResult();
+            ValidateResult found = Schema.validator(login).validateWithResult();
             return found.validationSuccessful
                     ? null
                     : "the schema is not the one that this version knows: " + found.getAllErrorMessages()
@@ -117,7 +117,7 @@ public final class DatabaseChecks {
             warnings.add(
                     "a crash of the database's machine can keep confirmed commits from its replicas: set sync_binlog=1");
         }
-        String obstacle = ReplicationGroup.read(sql).obstacle();
+        String obstacle = ReplicationGroup.read(sql).requiredFix();
         if (obstacle != null) {
             warnings.add(
                     "each failover of the replication group will pause sends until an operator adopts it: " + obstacle);
@@ -126,7 +126,7 @@ public final class DatabaseChecks {
     }
 
     /** The wrong settings in a row of {@link #SESSION_SETTINGS}, each with its fix. */
-    static List<String> sessionFaults(Record session) {
+    static List<String> sessionErrors(Record session) {
         List<String> errors = new ArrayList<>();
         if (session.get("read_only", Boolean.class)) {
             errors.add("the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");

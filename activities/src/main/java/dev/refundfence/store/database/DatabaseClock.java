@@ -21,7 +21,7 @@ public final class DatabaseClock {
     private DatabaseClock() {}
 
     /** {@code delay} from now, computed by the database. */
-    public static Field<Instant> in(Duration delay) {
+    public static Field<Instant> nowPlus(Duration delay) {
         return DSL.field(
                 "UTC_TIMESTAMP(6) + INTERVAL ? MICROSECOND",
                 REFUND_JOBS.CREATED_AT.getDataType(),
@@ -29,7 +29,7 @@ public final class DatabaseClock {
     }
 
     /** How long from {@code now} until then; zero when it has passed or was never set. */
-    public static Duration between(Instant now, @Nullable Instant then) {
+    public static Duration timeLeft(Instant now, @Nullable Instant then) {
         return then == null || then.isBefore(now) ? Duration.ZERO : Duration.between(now, then);
     }
 

@@ -27,7 +27,7 @@ public final class Databases {
      * Seconds after which the server closes an idle connection and releases its locks. With the default, a machine that
      * loses power between two statements would keep a refund and its payment locked for eight hours.
      */
-    static final int SILENCE_SECONDS = 60;
+    static final int IDLE_TIMEOUT_SECONDS = 60;
 
     // Keeps healthy idle connections open.
     private static final Duration KEEPALIVE = Duration.ofSeconds(30);
@@ -154,7 +154,7 @@ public final class Databases {
     }
 
     private static String sessionInitSql(long lockWait) {
-        return "SET SESSION innodb_lock_wait_timeout = " + lockWait + ", wait_timeout = " + SILENCE_SECONDS;
+        return "SET SESSION innodb_lock_wait_timeout = " + lockWait + ", wait_timeout = " + IDLE_TIMEOUT_SECONDS;
     }
 
     private static HikariConfig config(DatabaseLogin login, String name, int size) {

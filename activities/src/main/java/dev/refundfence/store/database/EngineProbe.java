@@ -19,7 +19,7 @@ record EngineProbe(Transactions transactions) {
     private static final Set<Integer> CHECK_VIOLATED = Set.of(3819, 4025);
 
     /** The features that do not work, each with its fix; empty if all work. Needs two connections. */
-    List<String> faults() {
+    List<String> findErrors() {
         String probe = transactions.write(EngineProbe::insertProbe);
         List<String> errors = new ArrayList<>();
         for (String lock : List.of("FOR UPDATE", "FOR UPDATE SKIP LOCKED", "LOCK IN SHARE MODE")) {

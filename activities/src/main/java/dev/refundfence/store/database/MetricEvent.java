@@ -38,7 +38,7 @@ public sealed interface MetricEvent {
      * @param kind the value of {@code provider_observations.kind}
      * @param matched whether it belongs to a known refund
      */
-    record Observed(String kind, boolean matched) implements MetricEvent {}
+    record EvidenceStored(String kind, boolean matched) implements MetricEvent {}
 
     /**
      * A refund made a transition that has an outgoing event. Not reported for new refunds, accepted or refused.
@@ -46,8 +46,8 @@ public sealed interface MetricEvent {
      * @param reviewReason why it is in review; null unless it is
      * @param sinceAccepted how long after its acceptance, by the database's clock
      */
-    record Moved(RefundState state, @Nullable String reviewReason, Duration sinceAccepted) implements MetricEvent {}
+    record StateChanged(RefundState state, @Nullable String reviewReason, Duration sinceAccepted) implements MetricEvent {}
 
     /** An admission ran out before a claim used it, and the refund was admitted again. */
-    record AdmissionRanOut() implements MetricEvent {}
+    record AdmissionExpired() implements MetricEvent {}
 }

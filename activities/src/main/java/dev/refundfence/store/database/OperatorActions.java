@@ -2,7 +2,7 @@ package dev.refundfence.store.database;
 
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Worded;
@@ -23,7 +23,7 @@ public final class OperatorActions {
     /** The values of {@code operator_actions.action}. */
     public enum Kind implements Worded {
         /** An operator requested a refund. */
-        ASK,
+        REQUEST_REFUND,
         /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
         CORRECT_PAYMENT,
         /** An operator found a payment at its provider, and registered it for a caller. */
@@ -72,18 +72,18 @@ public final class OperatorActions {
      *
      * @param amount the amount that the action records as paid, or else the refund's requested amount; null if unknown
      */
-    public record About(
+    public record ActionTarget(
             String scope,
             @Nullable String operationKey,
             @Nullable String paymentId,
             @Nullable Money amount) {
 
-        public static About refund(RefundKey key, @Nullable Money amount) {
-            return new About(key.scope().value(), key.operationKey().value(), null, amount);
+        public static ActionTarget refund(RefundKey key, @Nullable Money amount) {
+            return new ActionTarget(key.scope().value(), key.operationKey().value(), null, amount);
         }
 
-        public static About refund(RefundJobsRecord row) {
-            return new About(
+        public static ActionTarget refund(RefundJobsRecord row) {
+            return new ActionTarget(
                     row.getScope(), row.getOperationKey(), null, new Money(row.getAmountMinor(), row.getCurrency()));
         }
     }
@@ -92,13 +92,13 @@ public final class OperatorActions {
     public record Action(
             String operator,
             Kind kind,
-            @Nullable About about,
+            @Nullable ActionTarget about,
             @Nullable String detail,
             @Nullable String reason,
             @Nullable String evidence) {
 
         public Action(
-                String operator, Kind kind, @Nullable About about, @Nullable String detail, @Nullable String reason) {
+                String operator, Kind kind, @Nullable ActionTarget about, @Nullable String detail, @Nullable String reason) {
             this(operator, kind, about, detail, reason, null);
         }
     }
@@ -110,7 +110,7 @@ public final class OperatorActions {
 
     /** Records an action in the action's own transaction. Returns 1. */
     public static int record(DSLContext sql, Action action) {
-        About about = action.about();
+        ActionTarget about = action.about();
         Money amount = about == null ? null : about.amount();
         return sql.insertInto(OPERATOR_ACTIONS)
                 .set(OPERATOR_ACTIONS.OPERATOR, action.operator())
@@ -128,6 +128,6 @@ public final class OperatorActions {
     }
 
     private static @Nullable String truncate(@Nullable String text, Field<String> column) {
-        return Bounded.orNull(text, column.getDataType().length());
+        return Truncate.textOrNull(text, column.getDataType().length());
     }
 }

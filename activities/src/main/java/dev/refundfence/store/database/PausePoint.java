@@ -18,9 +18,9 @@ public enum PausePoint {
     /** The database has allowed the provider call, and the worker has not yet checked that it is still in time. */
     CALL_BEGUN,
     /** All checks have passed; the request is sent next. */
-    CALL_LEAVING,
+    BEFORE_REQUEST,
     /** The provider's reply is read and not yet stored. */
-    REPLY_HEARD;
+    REPLY_RECEIVED;
 
     private static volatile Consumer<PausePoint> armed = point -> {};
 

@@ -32,13 +32,13 @@ public final class PlainSql {
     private PlainSql() {}
 
     /** Reads a result set that is positioned on its first row. */
-    public interface Rows<T> {
+    public interface RowReader<T> {
         /** May move on to further rows. */
         T read(ResultSet rows) throws SQLException;
     }
 
     /** Null if there is no row. */
-    public static <T> @Nullable T query(DSLContext sql, String text, Rows<T> reader, @Nullable Object... values) {
+    public static <T> @Nullable T query(DSLContext sql, String text, RowReader<T> reader, @Nullable Object... values) {
         try (PreparedStatement statement = connection(sql).prepareStatement(text);
                 ResultSet rows = bind(statement, values).executeQuery()) {
             return rows.next() ? reader.read(rows) : null;
@@ -48,7 +48,7 @@ public final class PlainSql {
     }
 
     /** Reads every row; {@code reader} must not move on. */
-    public static <T> List<T> list(DSLContext sql, String text, Rows<T> reader, @Nullable Object... values) {
+    public static <T> List<T> list(DSLContext sql, String text, RowReader<T> reader, @Nullable Object... values) {
         List<T> all = new ArrayList<>();
         query(
                 sql,
@@ -91,8 +91,8 @@ public final class PlainSql {
     /** The rows that wait for the commit, by table. */
     private record DeferredInserts(Map<Table<?>, List<TableRecord<?>>> rows) {}
 
-    /** From now on, {@link #append} gathers the rows of this transaction, and inserts each table's together before the commit. */
-    public static void gatherAppends(DSLContext sql) {
+    /** From now on, {@link #insertOrDefer} gathers the rows of this transaction, and inserts each table's together before the commit. */
+    public static void deferInserts(DSLContext sql) {
         var deferred = new DeferredInserts(new LinkedHashMap<>());
         sql.data(DeferredInserts.class, deferred);
         Transactions.beforeCommit(sql, () -> {
@@ -102,7 +102,7 @@ public final class PlainSql {
     }
 
     /** Inserts a row that this transaction does not read again. Returns its generated id; null if the row is gathered. */
-    public static @Nullable Long append(DSLContext sql, TableRecord<?> row) {
+    public static @Nullable Long insertOrDefer(DSLContext sql, TableRecord<?> row) {
         if (sql.data(DeferredInserts.class) instanceof DeferredInserts deferred) {
             deferred.rows()
                     .computeIfAbsent(row.getTable(), table -> new ArrayList<>())

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the group's name plus a number that changes with each bootstrap, because bootstrapping from a stale member loses commits but
  *     keeps the name; null if the server is in no group whose failovers can be trusted
- * @param obstacle what to change so that the group's failovers can be trusted; null if nothing, or if there is no group
+ * @param requiredFix what to change so that the group's failovers can be trusted; null if nothing, or if there is no group
  */
 public record ReplicationGroup(
-        @Nullable String id, @Nullable String obstacle) {
+        @Nullable String id, @Nullable String requiredFix) {
 
     private static final int COMMAND_DENIED = 1142;
     private static final String STATISTICS = "performance_schema.replication_group_member_stats";

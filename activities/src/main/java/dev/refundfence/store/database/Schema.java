@@ -64,7 +64,7 @@ public final class Schema {
     }
 
     /** A Flyway that has only this build's migrations, for validating the database's schema against them. */
-    static Flyway known(DatabaseLogin login) {
+    static Flyway validator(DatabaseLogin login) {
         return loadAcceptingNewerMinorVersions(flyway(login).locations(MIGRATIONS));
     }
 

@@ -22,7 +22,7 @@ public final class Transactions extends TransactionRunner {
     private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
 
     /** How often a transaction is tried when locks are busy. A row that stays locked for longer indicates a bug. */
-    static final int ROUNDS = 4;
+    static final int MAX_TRIES = 4;
 
     // The order of locks prevents deadlocks within a payment. InnoDB's checks of unique keys can still cause one
     // between payments.
@@ -78,7 +78,7 @@ public final class Transactions extends TransactionRunner {
     }
 
     @Override
-    public <T> T writeBookkeeping(Function<DSLContext, T> work) {
+    public <T> T writeHousekeeping(Function<DSLContext, T> work) {
         return write(sql -> {
             skipHeartbeat(sql);
             return work.apply(sql);
@@ -117,12 +117,12 @@ public final class Transactions extends TransactionRunner {
     /**
      * Rolls back a transaction that needs a busy lock, and could deadlock by waiting for it. The next try runs {@code firstLocks} first.
      */
-    public static final class StartAgain extends RuntimeException {
+    public static final class RestartTransactionException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final transient Consumer<DSLContext> firstLocks;
 
-        public StartAgain(Consumer<DSLContext> firstLocks, Throwable busy) {
+        public RestartTransactionException(Consumer<DSLContext> firstLocks, Throwable busy) {
             super(busy);
             this.firstLocks = firstLocks;
         }
@@ -139,8 +139,8 @@ public final class Transactions extends TransactionRunner {
         for (int tries = 1; ; tries++) {
             try {
                 return run(firstLocks, work);
-            } catch (StartAgain again) {
-                if (tries == ROUNDS) {
+            } catch (RestartTransactionException again) {
+                if (tries == MAX_TRIES) {
                     throw new DatabaseFailedException(
                             "nothing was committed: further payments were locked each time", again);
                 }
@@ -182,7 +182,7 @@ public final class Transactions extends TransactionRunner {
     protected int maxTries(int errorCode) {
         return switch (errorCode) {
             case DEADLOCK -> maxDeadlockTries;
-            case LOCK_WAIT_TIMEOUT -> requestPool.get() == null ? ROUNDS : 1;
+            case LOCK_WAIT_TIMEOUT -> requestPool.get() == null ? MAX_TRIES : 1;
             default -> 1;
         };
     }

@@ -27,12 +27,12 @@ public final class VisibleCallers {
     }
 
     /** Whether this thread may see that caller's data. Null stands for data of no caller, which every limit hides. */
-    public static boolean include(@Nullable String scope) {
+    public static boolean isVisible(@Nullable String scope) {
         Set<String> callers = LIMIT.get();
         return callers == null || (scope != null && callers.contains(scope));
     }
 
-    /** {@link #include} as an SQL condition on a column. Without a limit it adds nothing to the statement. */
+    /** {@link #isVisible} as an SQL condition on a column. Without a limit it adds nothing to the statement. */
     public static Condition condition(Field<String> scope) {
         Set<String> callers = LIMIT.get();
         return callers == null ? DSL.noCondition() : scope.in(callers);

@@ -36,7 +36,7 @@ public final class Witnesses {
 
     /**
      * SQL that is true if the database still has the remembered heartbeat and sends, or is in a later epoch, whose losses an operator has
-     * accepted. {@code i} is {@code database_identity}, and the parameters are {@link #values}.
+     * accepted. {@code i} is {@code database_identity}, and the parameters are {@link #presenceParameters}.
      */
     public static final String ARE_PRESENT = """
             (i.epoch > ? OR (i.epoch = ? AND COALESCE((SELECT beat FROM heartbeats WHERE instance = ?), 0) >= ?
@@ -130,7 +130,7 @@ public final class Witnesses {
     }
 
     /** The parameters of {@link #ARE_PRESENT}. */
-    public synchronized List<Object> values() {
+    public synchronized List<Object> presenceParameters() {
         List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, beat));
         Stream.concat(sends.stream(), Stream.generate(() -> "")).limit(REMEMBERED_SENDS).forEach(values::add);
         values.add(sends.size());
@@ -198,12 +198,12 @@ public final class Witnesses {
     /**
      * Records that since the server's start at this {@link #SERVER_START}, every instance has checked its witnesses or has stopped sending.
      */
-    public synchronized void allHaveChecked(long serverStart) {
+    public synchronized void markRestartChecked(long serverStart) {
         checkedServerStart = serverStart;
     }
 
-    /** Whether the server has restarted since {@link #allHaveChecked}, so that another instance may yet find one of its commits missing. */
-    public synchronized boolean awaitsChecks(long serverStart) {
+    /** Whether the server has restarted since {@link #markRestartChecked}, so that another instance may yet find one of its commits missing. */
+    public synchronized boolean hasUncheckedRestart(long serverStart) {
         // One second of tolerance, because SERVER_START rises by one after every sixteen million calls of UUID_SHORT.
         return serverStart - 1 > checkedServerStart;
     }
@@ -217,7 +217,7 @@ public final class Witnesses {
     }
 
     /** From now on this process may send only after {@link #renewLease}. {@code publisher} implements {@link #publishTransfers}. */
-    public synchronized void watchedBy(Runnable publisher) {
+    public synchronized void requireLease(Runnable publisher) {
         transferPublisher = publisher;
         if (leaseEndNanos == null) {
             leaseEndNanos = System.nanoTime();

@@ -56,12 +56,12 @@ public final class EvidenceFold {
         this.proofs = Stream.concat(
                         Stream.of(current),
                         observations.stream()
-                                .filter(Observation::verified)
+                                .filter(Observation::isProof)
                                 .filter(proof -> !isDeclined(proof) || attempt(proof) == lastDeclined)
                                 .map(Observation::outcome))
                 .toList();
         this.hints = observations.stream()
-                .filter(observation -> !observation.verified())
+                .filter(observation -> !observation.isProof())
                 .map(Observation::outcome)
                 .toList();
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the attempt whose call got it; null if it is not a reply
  * @param outcome what it says
  * @param providerRefundId the provider's refund that it is about; null if it names none
- * @param verified true if it can decide the refund; false for a hint, which a look-up must confirm
+ * @param isProof true if it can decide the refund; false for a hint, which a look-up must confirm
  */
 public record Observation(
         long id,
@@ -19,4 +19,4 @@ public record Observation(
         @Nullable Long attempt,
         ProviderOutcome outcome,
         @Nullable String providerRefundId,
-        boolean verified) {}
+        boolean isProof) {}

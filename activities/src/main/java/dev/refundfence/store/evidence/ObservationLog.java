@@ -3,7 +3,7 @@ package dev.refundfence.store.evidence;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -38,7 +38,7 @@ public final class ObservationLog {
      * @param providerKey our key at the provider; null if unknown
      * @param providerRefundId the provider's id, used if the outcome has none; null if unknown
      */
-    public record About(
+    public record RefundReference(
             @Nullable Long jobId,
             @Nullable Long attempt,
             @Nullable String providerKey,
@@ -52,7 +52,7 @@ public final class ObservationLog {
      * @param dedupKey the same for every repeat of this observation; unique per provider
      */
     public static long append(
-            DSLContext sql, Origin origin, String dedupKey, About about, ProviderOutcome outcome, Reply reply) {
+            DSLContext sql, Origin origin, String dedupKey, RefundReference about, ProviderOutcome outcome, Reply reply) {
         Money amount = reply.amount();
         Declined declined = outcome instanceof Declined refusal ? refusal : null;
 
@@ -69,11 +69,11 @@ public final class ObservationLog {
                 origin.isProof() && about.jobId() != null,
                 about.jobId(),
                 about.attempt(),
-                Bounded.orNull(about.providerKey(), PROVIDER_KEY_LENGTH),
+                Truncate.textOrNull(about.providerKey(), PROVIDER_KEY_LENGTH),
                 outcome.word(),
                 refundId(about, outcome, reply),
                 OutcomeColumns.detail(outcome),
-                Bounded.text(reply.statusWord(), STATUS_WORD_LENGTH),
+                Truncate.text(reply.statusWord(), STATUS_WORD_LENGTH),
                 amount == null ? null : amount.minor(),
                 amount == null ? null : amount.currency(),
                 reply.bankReference(),
@@ -87,7 +87,7 @@ public final class ObservationLog {
      * Locks the refund and stores the reply to a successful send, in one statement. Returns false, and stores nothing, if the send's claim
      * no longer holds the refund. A repeat fails as in {@link #append}.
      */
-    public static boolean appendSuccessIfHeld(DSLContext sql, CallResult result, Reply reply) {
+    public static boolean appendSuccessIfStillClaimed(DSLContext sql, CallResult result, Reply reply) {
         Money amount = reply.amount();
         return PlainSql.execute(
                         sql,
@@ -99,7 +99,7 @@ public final class ObservationLog {
                         replyKey("send", result.fence().claimId().toString()),
                         result.outcome().word(),
                         result.outcome().namedRefundId(),
-                        Bounded.text(reply.statusWord(), STATUS_WORD_LENGTH),
+                        Truncate.text(reply.statusWord(), STATUS_WORD_LENGTH),
                         amount == null ? null : amount.minor(),
                         amount == null ? null : amount.currency(),
                         reply.bankReference(),
@@ -130,9 +130,9 @@ public final class ObservationLog {
                 DSL.select(ids.field(PROVIDER_OBSERVATIONS.ID)).from(ids));
     }
 
-    private static @Nullable String refundId(About about, ProviderOutcome outcome, Reply reply) {
+    private static @Nullable String refundId(RefundReference about, ProviderOutcome outcome, Reply reply) {
         String named = outcome.namedRefundId();
         String shown = about.providerRefundId() == null ? reply.providerRefundId() : about.providerRefundId();
-        return named == null ? Bounded.orNull(shown, REFUND_ID_LENGTH) : named;
+        return named == null ? Truncate.textOrNull(shown, REFUND_ID_LENGTH) : named;
     }
 }

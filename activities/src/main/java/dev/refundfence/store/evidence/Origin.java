@@ -19,12 +19,12 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
         /** The report was true at some time, but a newer one may exist. */
         PROOF,
         /** The report is true, and newer than every other proof. */
-        CURRENT
+        LATEST_PROOF
     }
 
     /** The origin of the account's webhooks. They are hints, to be looked up, unless the contract accepts them as proof. */
     public static Origin ofWebhooks(String provider, String account, ProviderContract contract) {
-        Grade grade = contract.terms().webhookIsProof() ? Grade.PROOF : Grade.HINT;
+        Grade grade = contract.capabilities().webhookIsProof() ? Grade.PROOF : Grade.HINT;
         return new Origin(provider, account, Outflow.Source.EVENT, grade, contract.isFailureFinal());
     }
 
@@ -39,12 +39,12 @@ public record Origin(String provider, String account, Outflow.Source source, Gra
     }
 
     /** The same origin with another grade. */
-    public Origin as(Grade other) {
+    public Origin with(Grade other) {
         return new Origin(provider, account, source, other, failureIsFinal);
     }
 
     /** The same origin with a more exact source. */
-    public Origin as(Outflow.Source exact) {
+    public Origin with(Outflow.Source exact) {
         return new Origin(provider, account, exact, grade, failureIsFinal);
     }
 }

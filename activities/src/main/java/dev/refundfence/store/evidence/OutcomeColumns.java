@@ -1,6 +1,6 @@
 package dev.refundfence.store.evidence;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -84,7 +84,7 @@ public final class OutcomeColumns {
     }
 
     private static String truncate(String text) {
-        return Bounded.text(text, DETAIL_LENGTH);
+        return Truncate.text(text, DETAIL_LENGTH);
     }
 
     // Whole ids only: a truncated id could be that of another refund.

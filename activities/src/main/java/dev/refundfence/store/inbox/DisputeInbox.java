@@ -8,7 +8,7 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Origin;
-import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.Disputes;
@@ -42,8 +42,8 @@ public final class DisputeInbox {
      * Sets or clears the caller's own flag that the payment is disputed. A dispute that the provider reports as open stays open. Returns
      * the updated payment; empty if this caller has no such payment.
      */
-    public Optional<StoredPayment> mark(Scope scope, String paymentId, boolean disputed) {
-        return change(scope, paymentId, payment -> Disputes.mark(payment, disputed));
+    public Optional<StoredPayment> setDisputed(Scope scope, String paymentId, boolean disputed) {
+        return change(scope, paymentId, payment -> Disputes.setCallerMark(payment, disputed));
     }
 
     /**
@@ -70,7 +70,7 @@ public final class DisputeInbox {
                 .map(payment -> {
                     change.accept(payment);
                     Holds.update(payment);
-                    return payment.stored();
+                    return payment.snapshot();
                 }));
     }
 
@@ -87,14 +87,14 @@ public final class DisputeInbox {
             LockedPayment.lock(sql, provider, account, ids);
             // The report's row counts as this transaction's first lock even if no payment was locked. Later locks must
             // then not wait, which prevents deadlocks.
-            LockedPayment.takeFirstLock(sql);
+            LockedPayment.noteLockAndMayWait(sql);
             if (!namesPayment) {
-                ids = DisputeReports.keep(sql, provider, account, event);
+                ids = DisputeReports.saveWithoutPayment(sql, provider, account, event);
             }
             var withPayment = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
             boolean applied = store(sql, provider, account, withPayment);
             for (Dispute kept :
-                    namesPayment ? DisputeReports.kept(sql, provider, account, event) : List.<Dispute>of()) {
+                    namesPayment ? DisputeReports.findWithoutPayment(sql, provider, account, event) : List.<Dispute>of()) {
                 applied |= store(sql, provider, account, kept);
             }
             if (applied) {
@@ -107,7 +107,7 @@ public final class DisputeInbox {
     private static boolean store(DSLContext sql, String provider, String account, Dispute event) {
         boolean applied = false;
         for (String id : new TreeSet<>(event.providerPaymentIds())) {
-            applied |= Disputes.store(sql, new Payment.At(provider, account, id), event, false);
+            applied |= Disputes.store(sql, new Payment.ProviderRef(provider, account, id), event, false);
         }
         return applied;
     }
@@ -116,12 +116,12 @@ public final class DisputeInbox {
      * Stores a dispute that a read of the payment has shown; {@code took} is that read's duration. Returns whether a registered payment was
      * updated.
      */
-    boolean storeShown(String provider, String account, Dispute shown, Duration took) {
+    boolean storeFromPaymentRead(String provider, String account, Dispute shown, Duration took) {
         return transactions.write(sql -> {
             LockedPayment.lock(sql, provider, account, shown.providerPaymentIds());
             boolean applied = false;
             for (String id : new TreeSet<>(shown.providerPaymentIds())) {
-                var at = new Payment.At(provider, account, id);
+                var at = new Payment.ProviderRef(provider, account, id);
                 applied |= !Disputes.readAgainIfOvertaken(sql, at, shown, took) && Disputes.store(sql, at, shown, true);
             }
             LockedPayment.lock(sql, provider, account, shown.providerPaymentIds())
@@ -145,14 +145,14 @@ public final class DisputeInbox {
             // Operators have dismissed this dispute. The settlement comparison never passes on a line that they
             // dismissed, so this line is a further chargeback, which counts again.
             if (outflow.row().getOverruled() && !outflow.outflow().counts() && !isReversal) {
-                outflow.set(OutflowStatus.NONE);
+                outflow.setStatus(OutflowStatus.NONE);
             }
-            Disputes.learnLine(sql, outflow, origin, chargeback);
-            outflow.hint(outflow.outflow().status().chargedBackAgain(outflow.now()));
-            boolean saved = EvidenceRule.save(sql, null, outflow, "failed");
+            Disputes.applySettlementLine(sql, outflow, origin, chargeback);
+            outflow.setStatusAfterHint(outflow.outflow().status().afterChargebackLine(outflow.now()));
+            boolean saved = EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
-                Outflows.doubtCallersLosses(payment);
+                Outflows.questionCallerReportedLosses(payment);
                 // The reversal matches no counted loss: we may have missed the loss, or the id is wrong. Read the
                 // payment to find out.
                 if (isReversal && !outflow.outflow().counts()) {

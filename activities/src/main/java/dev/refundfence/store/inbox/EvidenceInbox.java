@@ -25,10 +25,10 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.Origin;
-import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
@@ -72,17 +72,17 @@ public final class EvidenceInbox {
         record Matched(long observationId, RefundRequest refund) implements InboxAnswer {}
 
         /** Stored. It matches no known refund, but names a payment of ours, whose balance it lowers until it is looked up. */
-        record Outside(long observationId) implements InboxAnswer {}
+        record OutsideRefund(long observationId) implements InboxAnswer {}
 
         /** Stored, and it matches no known refund and no known payment. */
         record Unmatched(long observationId) implements InboxAnswer {}
 
         /** The same event was stored before: nothing was done. */
-        record SeenBefore() implements InboxAnswer {}
+        record Duplicate() implements InboxAnswer {}
     }
 
     /** The store for the refunded totals that providers without idempotency keys show. */
-    public RefundedTotals totals() {
+    public RefundedTotals refundedTotals() {
         return new RefundedTotals(transactions);
     }
 
@@ -94,16 +94,16 @@ public final class EvidenceInbox {
     /** Stores a line of a settlement file, as a hint. One that an earlier file had is only looked up again. */
     public void store(String provider, String account, SettlementLine line) {
         var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, true);
-        if (store(origin, dedupKey(origin, line), line.event()) instanceof InboxAnswer.SeenBefore) {
-            applyRepeatedReport(origin, line.event().about(), line.reported());
+        if (store(origin, dedupKey(origin, line), line.toEvent()) instanceof InboxAnswer.Duplicate) {
+            applyRepeatedReport(origin, line.toEvent().refundRef(), line.toReportedRefund());
         }
     }
 
     // The earlier report of this refund may have been refuted or dismissed, and the repeat may still be true.
-    private void applyRepeatedReport(Origin origin, ProviderEvent.About about, ReportedRefund reported) {
+    private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
         transactions.write(sql -> {
             LockedRefund refund = lockRefund(sql, origin, about);
-            return EvidenceRule.count(sql, refund, reported, origin, reported.outcome());
+            return EvidenceApplier.applyReport(sql, refund, reported, origin, reported.outcome());
         });
     }
 
@@ -124,15 +124,15 @@ public final class EvidenceInbox {
             return;
         }
         var origin = Origin.ofLookUp(provider, account, contract, Origin.Grade.HINT);
-        for (ProviderEvent event : transactions.read(sql -> ListedRefunds.news(sql, origin, listed))) {
+        for (ProviderEvent event : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, listed))) {
             String status = event.reply().statusWord();
             InboxAnswer answer =
                     store(origin, "listed/" + Sha256.hex(account + "/" + event.id() + "/" + status), event);
             ReportedRefund reported = event.refund();
-            if (answer instanceof InboxAnswer.SeenBefore
+            if (answer instanceof InboxAnswer.Duplicate
                     && reported != null
-                    && transactions.read(sql -> EvidenceRule.isNewsAgain(sql, origin, reported))) {
-                applyRepeatedReport(origin, event.about(), reported);
+                    && transactions.read(sql -> EvidenceApplier.mustApplyAgain(sql, origin, reported))) {
+                applyRepeatedReport(origin, event.refundRef(), reported);
             }
         }
     }
@@ -147,7 +147,7 @@ public final class EvidenceInbox {
                 .filter(event -> ListedRefunds.isPaidOutside(event, query))
                 .toList();
         List<ProviderEvent> news =
-                outside.isEmpty() ? outside : transactions.read(sql -> ListedRefunds.news(sql, origin, outside));
+                outside.isEmpty() ? outside : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, outside));
         for (int from = 0; from < news.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
             List<ProviderEvent> part = news.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, news.size()));
             transactions.write(sql -> {
@@ -160,12 +160,12 @@ public final class EvidenceInbox {
 
     /** The provider's ids of the payment's refunds that count, or that the provider has ever shown. Reads without a lock. */
     public List<String> knownRefundIds(PaymentQuery payment) {
-        var at = new Payment.At(payment.provider(), payment.account(), payment.providerPaymentId());
+        var at = new Payment.ProviderRef(payment.provider(), payment.account(), payment.providerPaymentId());
         return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
                 .from(PAYMENTS)
                 .join(OUTFLOWS)
                 .on(OUTFLOWS.SCOPE.eq(PAYMENTS.SCOPE), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
-                .where(Balances.is(PAYMENTS, at))
+                .where(PaymentTables.isPayment(PAYMENTS, at))
                 .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()).or(OUTFLOWS.PROVEN.isNotNull()))
                 .fetch(OUTFLOWS.REFERENCE));
@@ -176,7 +176,7 @@ public final class EvidenceInbox {
      *
      * @param total null if it is unknown, or not above the list
      */
-    public void followUp(Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
+    public void followUpIncompleteList(Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(sql -> {
             LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
                     .forEach(payment -> ListedRefunds.followUp(payment, origin, listed, total));
@@ -201,7 +201,7 @@ public final class EvidenceInbox {
      */
     public void store(Origin origin, WebhookMessage.Uncollected event) {
         transactions.write(sql -> {
-            Outflows.uncollected(sql, origin.as(Origin.Grade.HINT), event);
+            Outflows.countUncollected(sql, origin.with(Origin.Grade.HINT), event);
             return true;
         });
     }
@@ -209,7 +209,7 @@ public final class EvidenceInbox {
     /** Undoes an earlier {@link WebhookMessage.Uncollected}, because the money was collected after all. Does nothing if none was stored. */
     public void store(Origin origin, WebhookMessage.Collected event) {
         transactions.write(sql -> {
-            Outflows.collected(sql, origin.provider(), origin.account(), event);
+            Outflows.reverseUncollected(sql, origin.provider(), origin.account(), event);
             return true;
         });
     }
@@ -220,7 +220,7 @@ public final class EvidenceInbox {
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
         boolean stored = false;
         for (LockedPayment payment : payments) {
-            stored |= Outflows.hint(payment, origin, hint);
+            stored |= Outflows.applyPaymentHint(payment, origin, hint);
         }
         // The payment is not registered yet. Usually the read before its first send will find this money. But a
         // provider whose webhooks are proof may have no such read, and a dispute must never be missed, so request a
@@ -228,7 +228,7 @@ public final class EvidenceInbox {
         if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
-                            sql, new Payment.At(origin.provider(), origin.account(), id)));
+                            sql, new Payment.ProviderRef(origin.provider(), origin.account(), id)));
             return true;
         }
         return stored;
@@ -258,39 +258,39 @@ public final class EvidenceInbox {
     }
 
     /** Stores a dispute that a read of its payment has just shown, which overrides older reports. {@code took} is that read's duration. */
-    public boolean storeShown(String provider, String account, Dispute dispute, Duration took) {
-        return new DisputeInbox(transactions).storeShown(provider, account, dispute, took);
+    public boolean storeDisputeFromPaymentRead(String provider, String account, Dispute dispute, Duration took) {
+        return new DisputeInbox(transactions).storeFromPaymentRead(provider, account, dispute, took);
     }
 
     private InboxAnswer store(Origin origin, String dedupKey, ProviderEvent event) {
         try {
             return transactions.write(sql -> insert(sql, origin, dedupKey, event));
         } catch (DuplicateKeyException seen) {
-            return new InboxAnswer.SeenBefore();
+            return new InboxAnswer.Duplicate();
         }
     }
 
     private static InboxAnswer insert(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
-        LockedRefund refund = lockRefund(sql, origin, event.about());
+        LockedRefund refund = lockRefund(sql, origin, event.refundRef());
         ReportedRefund reported = event.refund();
-        ReportedRefund news = reported == null && refund == null ? changeOfCountedRefund(sql, origin, event.about()) : reported;
+        ReportedRefund news = reported == null && refund == null ? changeOfCountedRefund(sql, origin, event.refundRef()) : reported;
         InboxAnswer answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
             boolean ours = news != null
-                    && EvidenceRule.count(sql, null, news, origin, news.outcome())
+                    && EvidenceApplier.applyReport(sql, null, news, origin, news.outcome())
                                     .row()
                                     .getScope()
                             != null;
-            answer = ours ? new InboxAnswer.Outside(id) : new InboxAnswer.Unmatched(id);
+            answer = ours ? new InboxAnswer.OutsideRefund(id) : new InboxAnswer.Unmatched(id);
         } else {
-            ProviderOutcome outcome = event.meaning().apply(refund.order());
+            ProviderOutcome outcome = event.outcomeFor().apply(refund.order());
             answer = apply(refund, origin, dedupKey, event);
             if (reported == null) {
-                EvidenceRule.count(refund, outcome, event.reply(), origin);
+                EvidenceApplier.applyReport(refund, outcome, event.reply(), origin);
             } else {
                 boolean isKnown =
-                        EvidenceRule.count(sql, refund, reported, origin, outcome).isAsBefore();
+                        EvidenceApplier.applyReport(sql, refund, reported, origin, outcome).isUnchanged();
                 // Most webhooks repeat a booked success. A failover that loses one loses nothing.
                 if (isKnown
                         && refund.state().isClosed()
@@ -315,10 +315,10 @@ public final class EvidenceInbox {
      * refund as paid out. For example, Adyen reverses a refund under a key that a failover has lost.
      */
     private static @Nullable ReportedRefund changeOfCountedRefund(
-            DSLContext sql, Origin origin, ProviderEvent.About about) {
+            DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String id = about.providerRefundId();
         OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, origin.provider(), origin.account(), id);
-        return row != null && Outflows.of(row).counts()
+        return row != null && Outflows.toOutflow(row).counts()
                 ? new ReportedRefund(row.getReference(), List.of(), null, ReportedRefund.Status.UNKNOWN)
                 : null;
     }
@@ -327,14 +327,14 @@ public final class EvidenceInbox {
     static long appendUnmatched(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         ReportedRefund reported = event.refund();
         ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
-        return append(sql, origin, dedupKey, event, null, event.about().providerKey(), outcome);
+        return append(sql, origin, dedupKey, event, null, event.refundRef().providerKey(), outcome);
     }
 
     static InboxAnswer.Matched apply(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
-        ProviderOutcome outcome = event.meaning().apply(refund.order());
+        ProviderOutcome outcome = event.outcomeFor().apply(refund.order());
         long id = append(refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
         if (!refund.state().isClosed()) {
-            EvidenceRule.arrived(
+            EvidenceApplier.onNewObservation(
                     refund,
                     new Observation(
                             id, origin.source().word(), null, outcome, outcome.namedRefundId(), origin.isProof()));
@@ -351,14 +351,14 @@ public final class EvidenceInbox {
             @Nullable String providerKey,
             ProviderOutcome outcome) {
         Transactions.reportAfterCommit(
-                sql, new MetricEvent.Observed(origin.source().word(), jobId != null));
+                sql, new MetricEvent.EvidenceStored(origin.source().word(), jobId != null));
         var about =
-                new ObservationLog.About(jobId, null, providerKey, event.about().providerRefundId());
+                new ObservationLog.RefundReference(jobId, null, providerKey, event.refundRef().providerRefundId());
         return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
     }
 
     /** The refund that has this key, or else the one that this provider's refund pays; null if there is neither. */
-    static @Nullable LockedRefund lockRefund(DSLContext sql, Origin origin, ProviderEvent.About about) {
+    static @Nullable LockedRefund lockRefund(DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String key = about.providerKey();
         String id = about.providerRefundId();
         LockedRefund byKey =

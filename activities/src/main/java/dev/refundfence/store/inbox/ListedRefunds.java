@@ -36,20 +36,20 @@ final class ListedRefunds {
     static void followUp(
             LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         Set<String> ids =
-                listed.stream().map(event -> event.about().providerRefundId()).collect(Collectors.toSet());
-        Cases.watchOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
-        if (total == null || payment.books().isDecided(total.refunded())) {
+                listed.stream().map(event -> event.refundRef().providerRefundId()).collect(Collectors.toSet());
+        Cases.pollOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
+        if (total == null || payment.books().isExcessDecided(total.refunded())) {
             // Operators may have decided on this very total. Counting it again at each read would block the refund for
             // ever.
             return;
         }
         Money refunded = total.refunded();
-        if (refunded != null && payment.books().unexplained(refunded.minor()) == 0) {
+        if (refunded != null && payment.books().unexplainedMinor(refunded.minor()) == 0) {
             // Our records explain the total, so only schedule a read. The incomplete list already stops the send, which
             // operators can overrule; a blocking request for a read would return with each read, and they could not.
             PaymentReads.schedule(payment);
         } else {
-            Outflows.hint(payment, origin, total);
+            Outflows.applyPaymentHint(payment, origin, total);
         }
     }
 
@@ -57,12 +57,12 @@ final class ListedRefunds {
      * The entries whose status is not yet proven in our records. A failed refund that we never heard of is left out, unless it has the key
      * of one of our open sends.
      */
-    static List<ProviderEvent> news(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
+    static List<ProviderEvent> newOrChanged(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
         Set<String> sends = sql.select(REFUND_JOBS.PROVIDER_KEY)
                 .from(REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"))
                 .where(REFUND_JOBS.PROVIDER.eq(origin.provider()), REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()))
                 .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
-                        .flatMap(event -> Stream.ofNullable(event.about().providerKey()))
+                        .flatMap(event -> Stream.ofNullable(event.refundRef().providerKey()))
                         .toList()))
                 .and(REFUND_JOBS.STATE.in(RefundState.READY.word(), RefundState.RUNNING.word()))
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
@@ -84,7 +84,7 @@ final class ListedRefunds {
                         return true;
                     }
                     boolean isUnknownFailure = reported.status() == ReportedRefund.Status.FAILED
-                            && !sends.contains(event.about().providerKey())
+                            && !sends.contains(event.refundRef().providerKey())
                             && !proven.containsKey(reported.providerRefundId());
                     return !isUnknownFailure && !reported.status().word().equals(proven.get(reported.providerRefundId()));
                 })
@@ -95,7 +95,7 @@ final class ListedRefunds {
     static boolean isPaidOutside(ProviderEvent event, PaymentQuery payment) {
         ReportedRefund reported = event.refund();
         return reported != null
-                && event.about().providerKey() == null
+                && event.refundRef().providerKey() == null
                 && reported.status() == ReportedRefund.Status.SUCCEEDED
                 && reported.providerPaymentIds().contains(payment.providerPaymentId());
     }
@@ -107,10 +107,10 @@ final class ListedRefunds {
         ReportedRefund reported = Objects.requireNonNull(event.refund());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
         Outflow known = outflow.outflow();
-        OutflowStatus.Doubt hint = known.status().doubt();
-        boolean mayHaveFailed = hint != null && hint.says() == ReportedRefund.Status.FAILED;
-        if (known.status().proven() == null && !known.watched() && known.pays() == null && !mayHaveFailed) {
-            outflow.learn(reported, origin, null);
+        OutflowStatus.OpenHint hint = known.status().openHint();
+        boolean mayHaveFailed = hint != null && hint.reportedStatus() == ReportedRefund.Status.FAILED;
+        if (known.status().proven() == null && !known.watched() && known.paysRefundId() == null && !mayHaveFailed) {
+            outflow.applyReport(reported, origin, null);
             outflow.save();
             EvidenceInbox.appendUnmatched(sql, origin, "outflow/" + UUID.randomUUID(), event);
         }

@@ -15,7 +15,7 @@ import dev.refundfence.store.database.RollingScan;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.Origin;
-import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.payment.Outflows;
 import java.util.List;
@@ -115,7 +115,7 @@ public final class OrphanMatcher {
             Origin origin =
                     refund.payment.origin(Worded.parse(Outflow.Source.class, orphan.kind()), Origin.Grade.HINT, true);
             var changed = new ReportedRefund(id, List.of(), null, ReportedRefund.Status.UNKNOWN);
-            EvidenceRule.count(refund.sql, refund, changed, origin, changed.outcome());
+            EvidenceApplier.applyReport(refund.sql, refund, changed, origin, changed.outcome());
         }
     }
 
@@ -145,6 +145,6 @@ public final class OrphanMatcher {
                     .execute();
         }
         observationIds.forEach(
-                id -> EvidenceRule.arrived(refund, refund.history().observation(id)));
+                id -> EvidenceApplier.onNewObservation(refund, refund.history().observation(id)));
     }
 }

@@ -25,10 +25,10 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Origin;
-import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
@@ -66,7 +66,7 @@ public final class OutflowLookUps {
     }
 
     /** The store that claims reads of payments, with the same lease. */
-    public PaymentReads reads() {
+    public PaymentReads paymentReads() {
         return new PaymentReads(transactions, lease);
     }
 
@@ -98,7 +98,7 @@ public final class OutflowLookUps {
                     row.getJobId() == null ? null : sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()));
             boolean polled = job != null
                     && Jobs.dueAt(job) != null
-                    && !locked.outflow().status().isInDoubt();
+                    && !locked.outflow().status().hasContradictingHint();
             locked.claim(
                     polled
                             ? contract.timeLimits().polling().getLast()
@@ -108,9 +108,9 @@ public final class OutflowLookUps {
                 return TransactionResult.commit(Optional.empty());
             }
             LockedPayment owner = locked.payment();
-            Payment payment = owner == null ? null : Balances.payment(owner.row);
+            Payment payment = owner == null ? null : PaymentTables.toPayment(owner.row);
             CallOrder order = job == null || owner == null ? null : Jobs.order(job, owner.row.getProviderPaymentId());
-            var origin = Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.CURRENT);
+            var origin = Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.LATEST_PROOF);
             return TransactionResult.commit(
                     Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, contract, payment, order)));
         });
@@ -121,11 +121,11 @@ public final class OutflowLookUps {
      *
      * @param shown must have a {@link ProviderEvent#refund}
      */
-    public void writeShown(Claim claim, ProviderEvent shown) {
+    public void storeFoundRefund(Claim claim, ProviderEvent shown) {
         ProviderContract contract = claim.contract();
         ReportedRefund reported = Objects.requireNonNull(shown.refund());
         transactions.write(sql -> {
-            LockedRefund refund = EvidenceInbox.lockRefund(sql, claim.origin(), shown.about());
+            LockedRefund refund = EvidenceInbox.lockRefund(sql, claim.origin(), shown.refundRef());
             if (refund != null) {
                 OrphanMatcher.matchAll(refund, reported.providerRefundId());
             }
@@ -138,33 +138,33 @@ public final class OutflowLookUps {
                 }
                 return true;
             }
-            Origin origin = newest ? claim.origin() : claim.origin().as(Origin.Grade.PROOF);
+            Origin origin = newest ? claim.origin() : claim.origin().with(Origin.Grade.PROOF);
             Outflow before = outflow.outflow();
-            outflow.learn(reported, origin, refund == null ? null : refund.row);
+            outflow.applyReport(reported, origin, refund == null ? null : refund.row);
             if (newest) {
                 OutflowStatus status =
-                        before.status().shown(reported.status(), contract.isFailureFinal(), contract, outflow.now());
+                        before.status().afterFound(reported.status(), contract.isFailureFinal(), contract, outflow.now());
                 setStatusAndNextLookUp(outflow, status, null, contract);
             }
             ProviderOutcome outcome =
-                    refund == null ? reported.outcome() : shown.meaning().apply(refund.order());
+                    refund == null ? reported.outcome() : shown.outcomeFor().apply(refund.order());
             String code = outcome instanceof ProviderOutcome.Failed failed ? failed.code() : "failed";
-            EvidenceRule.save(sql, refund, outflow, code);
-            boolean changed = !before.money().equals(outflow.outflow().money());
+            EvidenceApplier.saveOutflow(sql, refund, outflow, code);
+            boolean changed = !before.moneyFingerprint().equals(outflow.outflow().moneyFingerprint());
             PaymentHint hint = shown.reply().hint();
             LockedPayment payment = outflow.payment();
-            if (payment != null && contract.terms().readsPayment()) {
+            if (payment != null && contract.capabilities().readsPayment()) {
                 requestReadIfMoneyMayBeHidden(payment, before.id(), changed && refund == null, hint);
             }
             // A poll that shows nothing new is not kept: it would reopen a review each time.
             String dedupKey = "outflow/" + UUID.randomUUID();
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, origin, dedupKey, shown);
-                if (reported.status() == Status.FAILED && contract.terms().readsPayment()) {
+                if (reported.status() == Status.FAILED && contract.capabilities().readsPayment()) {
                     // Somebody may now pay the customer another way. First read the payment, because the refund may
                     // have failed for the reason that other money has already paid the customer.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
-                    Outflows.hint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
+                    Outflows.applyPaymentHint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
                 }
             } else if (changed && payment != null) {
                 // A refund of a payment that is not ours gets no observation beyond its first report.
@@ -192,7 +192,7 @@ public final class OutflowLookUps {
                                 : other.kind() == Outflow.Kind.REFUND && other.isConfirmed());
         if (mayReplaceAnother
                 || (total != null
-                        && (total.minor() < books.refundedAtProvider() || books.unexplained(total.minor()) > 0))) {
+                        && (total.minor() < books.refundedAtProvider() || books.unexplainedMinor(total.minor()) > 0))) {
             PaymentReads.request(payment);
         }
     }
@@ -203,12 +203,12 @@ public final class OutflowLookUps {
                 && refund.state() == RefundState.SUCCEEDED
                 && refund.facts()
                         .lastUnansweredSendAt()
-                        .filter(sent -> refund.now().isBefore(sent.plus(contract.margin())))
+                        .filter(sent -> refund.now().isBefore(sent.plus(contract.resendMargin())))
                         .isPresent();
     }
 
     /** Ends the look-up of an outflow that only a read of its payment can show. {@code refunds} and {@code disputes}: what that read lists. */
-    public void writeRead(Claim claim, PaymentRead.Shown shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
+    public void storePaymentRead(Claim claim, PaymentRead.Described shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
         ProviderContract contract = claim.contract();
         Outflow outflow = claim.outflow();
         write(claim, null, locked -> {
@@ -220,15 +220,15 @@ public final class OutflowLookUps {
             // unexplained outflow is then reversed, so that the money does not count twice.
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
-                            .filter(reversed -> shown.refunds() == PaymentRead.Refunds.EXPLAINED
+                            .filter(reversed -> shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
                                     && readExplains(refunds, disputes, outflow, payment.row.getProviderPaymentId()))
                     : disputes.stream()
                             .filter(dispute -> dispute.id().equals(outflow.reference()))
-                            .map(dispute -> dispute.status().ofMoney())
+                            .map(dispute -> dispute.status().toOutflowStatus())
                             .findFirst();
             OutflowStatus status = locked.outflow().status();
-            return found.map(now -> status.shown(now, false, contract, locked.now()))
-                    .orElseGet(() -> status.notFound(outflow.source().isRefutable(), contract, locked.now()));
+            return found.map(now -> status.afterFound(now, false, contract, locked.now()))
+                    .orElseGet(() -> status.afterNotFound(outflow.source().isRefutable(), contract, locked.now()));
         });
     }
 
@@ -260,39 +260,39 @@ public final class OutflowLookUps {
             LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
         Outflow outflow = locked.outflow();
         OutflowStatus status = outflow.status();
-        long booked = DifferenceRules.booked(books);
+        long booked = DifferenceRules.expectedTotal(books);
         boolean isTotalStable = !books.isTurnTaken() && !total.pending();
         if (total.listed().containsKey(outflow.reference())
                 || (isTotalStable && outflow.isConfirmed() && total.minor() >= booked)) {
-            return status.shown(Status.SUCCEEDED, true, contract, locked.now());
+            return status.afterFound(Status.SUCCEEDED, true, contract, locked.now());
         }
         // An unconfirmed refund, such as a settlement file's line, does not exist if our other records explain the
         // whole total.
         if (isTotalStable && !outflow.isConfirmed() && total.minor() == booked) {
-            return status.notFound(outflow.source().isRefutable(), contract, locked.now());
+            return status.afterNotFound(outflow.source().isRefutable(), contract, locked.now());
         }
-        return (isTotalStable && outflow.isConfirmed() ? status.hinted(Status.UNKNOWN, false, true, locked.now()) : status)
-                .unanswered(contract, locked.now());
+        return (isTotalStable && outflow.isConfirmed() ? status.afterHint(Status.UNKNOWN, false, true, locked.now()) : status)
+                .afterUnansweredLookUp(contract, locked.now());
     }
 
     /** Ends a look-up that has shown an entry which is probably no refund. */
-    public void writeNoRefund(Claim claim, boolean ofAnotherPayment) {
-        write(claim, null, locked -> locked.outflow().status().noRefund(ofAnotherPayment, locked.now()));
+    public void storeNotARefund(Claim claim, boolean ofAnotherPayment) {
+        write(claim, null, locked -> locked.outflow().status().afterNotARefund(ofAnotherPayment, locked.now()));
     }
 
     /** Ends a look-up that has not shown the outflow. Only {@code NotFound} is evidence that the outflow does not exist. */
-    public void writeUnshown(Claim claim, ProviderOutcome outcome) {
+    public void storeNotShown(Claim claim, ProviderOutcome outcome) {
         ProviderContract contract = claim.contract();
         write(claim, outcome, locked -> {
             Outflow outflow = locked.outflow();
             // A look-up by our key may have found another refund.
             if (outcome instanceof ProviderOutcome.Failed failed
                     && outflow.reference().equals(failed.providerRefundId())) {
-                return outflow.status().shown(Status.FAILED, true, contract, locked.now());
+                return outflow.status().afterFound(Status.FAILED, true, contract, locked.now());
             }
             return outcome instanceof ProviderOutcome.NotFound
-                    ? outflow.status().notFound(outflow.source().isRefutable(), contract, locked.now())
-                    : outflow.status().unanswered(contract, locked.now());
+                    ? outflow.status().afterNotFound(outflow.source().isRefutable(), contract, locked.now())
+                    : outflow.status().afterUnansweredLookUp(contract, locked.now());
         });
     }
 
@@ -315,7 +315,7 @@ public final class OutflowLookUps {
                                 outflow.row().getProvider(),
                                 outflow.row().getId()));
             }
-            return EvidenceRule.save(sql, null, outflow, "failed");
+            return EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
         });
     }
 
@@ -327,10 +327,10 @@ public final class OutflowLookUps {
             LockedOutflow outflow, OutflowStatus status, @Nullable ProviderOutcome outcomeIfNotShown, ProviderContract contract) {
 
         boolean unanswered = outcomeIfNotShown instanceof ProviderOutcome.NotSent
-                || (outcomeIfNotShown instanceof ProviderOutcome.Unknown && !outcomeIfNotShown.equals(ProviderOutcome.Unknown.NO_WAY));
-        outflow.set(status);
+                || (outcomeIfNotShown instanceof ProviderOutcome.Unknown && !outcomeIfNotShown.equals(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED));
+        outflow.setStatus(status);
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
-        boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.isInDoubt());
+        boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
         // Operators are not asked about an outflow without a payment, so its look-ups end only once the provider
         // answers.
         boolean staysOrphan = outflow.row().getScope() == null && status.isOverdue() && !unanswered;
@@ -342,6 +342,6 @@ public final class OutflowLookUps {
         outflow.lookUpAgainAfter(
                 pointless || staysOrphan || givenUp
                         ? null
-                        : Backoff.atLeastAsAsked(status.pause(countedAt, contract, outflow.now()), outcomeIfNotShown));
+                        : Backoff.atLeastRetryAfter(status.nextLookUpDelay(countedAt, contract, outflow.now()), outcomeIfNotShown));
     }
 }

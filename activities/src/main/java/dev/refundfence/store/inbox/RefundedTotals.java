@@ -12,7 +12,7 @@ import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Origin;
-import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.payment.LockedPayment;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class RefundedTotals {
      * @param captured the payment's amount as the provider has shown it
      * @return whether the total now equals our records, and no refund is pending
      */
-    public boolean count(PaymentQuery query, Money captured, RefundedTotal total) {
+    public boolean recordOutsideRefunds(PaymentQuery query, Money captured, RefundedTotal total) {
         return transactions.run(sql -> {
             List<LockedPayment> found =
                     LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()));
@@ -45,11 +45,11 @@ public final class RefundedTotals {
             }
             LockedPayment payment = found.getFirst();
             PaymentBooks books = payment.allBooks();
-            long rise = total.minor() - DifferenceRules.booked(books);
+            long rise = total.minor() - DifferenceRules.expectedTotal(books);
             if (rise <= 0 || total.pending() || books.isTurnTaken()) {
                 return TransactionResult.rollBack(rise == 0 && !total.pending());
             }
-            Map<String, Long> named = DifferenceRules.unknown(total, books);
+            Map<String, Long> named = DifferenceRules.unknownRefunds(total, books);
             boolean namesAll =
                     named.values().stream().mapToLong(Long::longValue).sum() == rise
                             && named.keySet().stream().noneMatch(id -> isDismissed(books, id));
@@ -72,12 +72,12 @@ public final class RefundedTotals {
         var amount = new Money(minor, payment.row.getCurrency());
         var reported = new ReportedRefund(
                 id, List.of(payment.row.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
-        EvidenceRule.count(payment.sql, null, reported, payment.origin(source, Origin.Grade.CURRENT, true), reported.outcome());
+        EvidenceApplier.applyReport(payment.sql, null, reported, payment.origin(source, Origin.Grade.LATEST_PROOF, true), reported.outcome());
         var reply = new Reply("total", amount, total.evidence());
         EvidenceInbox.appendUnmatched(
                 payment.sql,
-                payment.origin(Outflow.Source.LOOKUP, Origin.Grade.CURRENT, true),
+                payment.origin(Outflow.Source.LOOKUP, Origin.Grade.LATEST_PROOF, true),
                 "outflow/" + UUID.randomUUID(),
-                new ProviderEvent(id, new ProviderEvent.About(null, id), order -> reported.outcome(), reply, reported));
+                new ProviderEvent(id, new ProviderEvent.RefundRef(null, id), order -> reported.outcome(), reply, reported));
     }
 }

@@ -36,12 +36,12 @@ public final class Cancellations {
             if (refund == null) {
                 return TransactionResult.rollBack(new NotFound());
             }
-            if (!CancelRule.allows(refund)) {
+            if (!CancelRule.canCancel(refund)) {
                 CancelAnswer answer = notCancellable(refund);
                 // A repeated cancel commits too, to raise the heartbeat: the first COMMIT may have gone unconfirmed,
                 // and then no instance remembers a heartbeat by which a failover that loses the cancel would be
                 // noticed.
-                return answer instanceof Cancelled || CancelRule.remember(refund)
+                return answer instanceof Cancelled || CancelRule.requestCancel(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);
             }

@@ -31,7 +31,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
     }
 
     /** Adds the refund to today's total, which must be the transaction's last lock. Returns null if it fits; otherwise roll back. */
-    public AcceptAnswer.@Nullable Refused count(DSLContext sql, RefundRequest request, Instant now) {
+    public AcceptAnswer.@Nullable Refused tryCount(DSLContext sql, RefundRequest request, Instant now) {
         return refusal(request, () -> add(sql, request.key().scope().value(), request.amount(), now));
     }
 
@@ -50,7 +50,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         }
 
         /** Counts the refund and returns null if it fits. A refused refund is not counted, so the transaction may continue. */
-        AcceptAnswer.@Nullable Refused take(RefundRequest request) {
+        AcceptAnswer.@Nullable Refused tryCount(RefundRequest request) {
             String scope = request.key().scope().value();
             String currency = request.amount().currency();
             long withIt = taken.getOrDefault(currency, 0L) + request.amount().minor();
@@ -73,7 +73,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
     }
 
     /** Refuses a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
-    AcceptAnswer.@Nullable Refused check(RefundRequest request) {
+    AcceptAnswer.@Nullable Refused checkAmountAlone(RefundRequest request) {
         return refusal(request, () -> request.amount().minor());
     }
 

@@ -12,14 +12,14 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.HistoryMatching;
-import dev.refundfence.rules.HistoryMatching.Known;
+import dev.refundfence.rules.HistoryMatching.KnownRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
@@ -64,14 +64,14 @@ final class EarlierRefunds {
     private static final Duration CLOCK_MARGIN = Duration.ofDays(1);
 
     private final LockedPayment payment;
-    private final History history;
-    private final PaymentRead.@Nullable Shown read;
+    private final DeclaredHistory history;
+    private final PaymentRead.@Nullable Described read;
     private final @Nullable RefundedTotal total;
     private final Map<String, ReportedRefund> listed = new HashMap<>();
-    private final Map<String, Known> known;
+    private final Map<String, KnownRefund> known;
     private final boolean hasNoRefundRequest;
 
-    private EarlierRefunds(LockedPayment payment, History history) {
+    private EarlierRefunds(LockedPayment payment, DeclaredHistory history) {
 
         this.payment = payment;
         this.history = history;
@@ -88,39 +88,39 @@ final class EarlierRefunds {
     }
 
     /** Returns whether the books have changed. */
-    static boolean declare(LockedPayment payment, History history) {
-        payment.recount();
+    static boolean declare(LockedPayment payment, DeclaredHistory history) {
+        payment.markForRecount();
         return new EarlierRefunds(payment, history).declareAll();
     }
 
     /** Whether the payment's books already have all these refunds, with the same amounts and operation keys. */
     static boolean areDeclared(LockedPayment payment, List<EarlierRefund> refunds) {
         String currency = payment.row.getCurrency();
-        Map<Integer, Known> matches =
+        Map<Integer, KnownRefund> matches =
                 HistoryMatching.match(refunds, currency, knownRefunds(payment, false).values());
         return IntStream.range(0, refunds.size()).allMatch(i -> {
-            Known match = matches.get(i);
+            KnownRefund match = matches.get(i);
             String key = refunds.get(i).operationKey();
             return match != null
                     && new Money(refunds.get(i).amountMinor(), currency).equals(match.amount())
-                    && (key == null ? match.isExpected() : key.equals(match.operationKey()));
+                    && (key == null ? match.shouldBeDeclared() : key.equals(match.operationKey()));
         });
     }
 
-    private static Map<String, Known> knownRefunds(LockedPayment payment, boolean isRead) {
+    private static Map<String, KnownRefund> knownRefunds(LockedPayment payment, boolean isRead) {
         PaymentBooks books = payment.allBooks();
-        Map<String, Known> known = new HashMap<>();
+        Map<String, KnownRefund> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
             if (outflow.kind() == Outflow.Kind.REFUND) {
                 known.put(
                         outflow.reference(),
-                        new Known(
+                        new KnownRefund(
                                 outflow.reference(),
                                 outflow.source() != Outflow.Source.TOTAL
-                                        && !outflow.reference().startsWith(ShownRefund.LOCAL),
+                                        && !outflow.reference().startsWith(ParsedRefund.LOCAL_ID_PREFIX),
                                 outflow.amount(),
                                 outflow.counts(),
-                                outflow.madeBy(),
+                                outflow.createdNoLaterThan(),
                                 books.entry(outflow).operationKey(),
                                 isRead || outflow.isHistory() || outflow.source() == Outflow.Source.CALLER));
             }
@@ -130,30 +130,30 @@ final class EarlierRefunds {
 
     private void addListed(ReportedRefund refund, @Nullable String ownKey) {
         String id = refund.providerRefundId();
-        Known stored = known.get(id);
+        KnownRefund stored = known.get(id);
         listed.put(id, refund);
         known.put(
                 id,
-                new Known(
+                new KnownRefund(
                         id,
                         true,
                         refund.amount(),
                         refund.status() != ReportedRefund.Status.FAILED,
-                        refund.madeBy(),
+                        refund.createdNoLaterThan(),
                         stored == null || stored.operationKey() == null ? ownKey : stored.operationKey(),
                         true));
     }
 
     /** The operation key of the refund of ours that the listed entry belongs to, or null. A very recent send has no outflow yet. */
     private @Nullable String ownOperationKey(ProviderEvent entry) {
-        return entry.about().providerKey() == null
+        return entry.refundRef().providerKey() == null
                 ? null
                 : payment.sql.fetchValue(
                         REFUND_JOBS.OPERATION_KEY,
                         DSL.and(
                                 REFUND_JOBS.PROVIDER.eq(payment.row.getProvider()),
                                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(payment.row.getProviderAccount()),
-                                REFUND_JOBS.PROVIDER_KEY.eq(entry.about().providerKey()),
+                                REFUND_JOBS.PROVIDER_KEY.eq(entry.refundRef().providerKey()),
                                 REFUND_JOBS.SCOPE.eq(payment.row.getScope())));
     }
 
@@ -164,14 +164,14 @@ final class EarlierRefunds {
                     RefusalCode.PROVIDER_UNAVAILABLE,
                     "earlier_refunds: a refund of this payment is being sent; repeat this request when it has ended");
         }
-        long before = DifferenceRules.booked(payment.allBooks());
-        Map<Integer, Known> matches =
+        long before = DifferenceRules.expectedTotal(payment.allBooks());
+        Map<Integer, KnownRefund> matches =
                 HistoryMatching.match(history.declared(), payment.row.getCurrency(), known.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
             changed |= declare("earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
         }
-        long after = DifferenceRules.booked(payment.allBooks());
+        long after = DifferenceRules.expectedTotal(payment.allBooks());
         if (after > before && after > payment.row.getCapturedMinor()) {
             throw invalid("earlier_refunds: with them " + money(after) + " would be refunded of "
                     + money(payment.row.getCapturedMinor()) + "; check their amounts, or raise captured_minor");
@@ -188,15 +188,15 @@ final class EarlierRefunds {
      * request for 30.00 is in review because support has refunded 30.00 in Adyen's dashboard. The caller then declares 30.00 of the day
      * before, without an id. Treating the two as one refund would send the request, and treating them as two may count one refund twice.
      */
-    private boolean isAmbiguous(EarlierRefund refund, Known match) {
+    private boolean isAmbiguous(EarlierRefund refund, KnownRefund match) {
         PaymentBooks books = payment.allBooks();
-        return !match.isExpected()
+        return !match.shouldBeDeclared()
                 && !match.reference().equals(refund.providerRefundId())
                 && (books.sums().reserved() > 0 || books.hasUnpaidRequest());
     }
 
     /** {@code match} is null if neither our records nor the provider's list have this refund. */
-    private boolean declare(String field, EarlierRefund refund, @Nullable Known match) {
+    private boolean declare(String field, EarlierRefund refund, @Nullable KnownRefund match) {
         String key = refund.operationKey();
         RefundJobsRecord requested = key == null ? null : Jobs.find(payment.sql, refundKey(key));
         validate(field, refund, match, requested);
@@ -213,9 +213,9 @@ final class EarlierRefunds {
         }
         OutflowStatus status = outflow.outflow().status();
         if (listed.containsKey(reference)) {
-            outflow.learn(listed.get(reference), origin, null);
+            outflow.applyReport(listed.get(reference), origin, null);
         } else if (status.proven() == null && !status.overruled()) {
-            outflow.learn(succeeded(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
+            outflow.applyReport(succeeded(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
         }
         if (!outflow.outflow().isConfirmed() || outflow.row().getScope() == null) {
             throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out");
@@ -233,7 +233,7 @@ final class EarlierRefunds {
     }
 
     private void validate(
-            String field, EarlierRefund refund, @Nullable Known match, @Nullable RefundJobsRecord requested) {
+            String field, EarlierRefund refund, @Nullable KnownRefund match, @Nullable RefundJobsRecord requested) {
         Instant at = refund.refundedAt();
         Money amount = money(refund.amountMinor());
         AccountTerms account = history.contract().account();
@@ -278,13 +278,13 @@ final class EarlierRefunds {
 
     private boolean wasDeclared(RefundJobsRecord job) {
         PaymentBooks books = payment.allBooks();
-        return books.paying(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
+        return books.outflowsOf(books.refund(job.getId())).stream().anyMatch(Outflow::isHistory);
     }
 
     /** Whether the provider has listed all refunds of the payment. If it has not, a declared refund is believed without being listed. */
     private boolean isListComplete() {
         return total == null
-                ? read != null && read.refunds() == PaymentRead.Refunds.EXPLAINED
+                ? read != null && read.coverage() == PaymentRead.RefundCoverage.EXPLAINED
                 : !total.listed().isEmpty();
     }
 
@@ -301,7 +301,7 @@ final class EarlierRefunds {
     private void storeAsSucceeded(String key, EarlierRefund refund, LockedOutflow outflow) {
         var request = new RefundRequest(
                 refundKey(key), payment.row.getPaymentId(), money(refund.amountMinor()), RefundRequest.Extras.NONE);
-        Instant at = Objects.requireNonNullElse(outflow.outflow().madeBy(), payment.lockedAt);
+        Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
         RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
         row.setState(RefundState.SUCCEEDED.word());
         row.setLane(Lane.NO_CALL.word());
@@ -309,13 +309,13 @@ final class EarlierRefunds {
         row.setMovedMinor(refund.amountMinor());
         row.setFirstSentAt(at);
         row.setClosedAt(at);
-        Transitions.insert(payment, row, Cause.DECLARED);
-        outflow.pay(row);
+        Transitions.insert(payment, row, TransitionCause.DECLARED);
+        outflow.linkToRefund(row);
         outflow.bookAs(row, at);
     }
 
     private static String newReference(EarlierRefund refund) {
-        return Objects.requireNonNullElseGet(refund.providerRefundId(), () -> ShownRefund.LOCAL + UUID.randomUUID());
+        return Objects.requireNonNullElseGet(refund.providerRefundId(), () -> ParsedRefund.LOCAL_ID_PREFIX + UUID.randomUUID());
     }
 
     private ReportedRefund succeeded(String id, long minor, @Nullable Instant madeBy) {

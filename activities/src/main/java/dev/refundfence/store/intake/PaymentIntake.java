@@ -12,11 +12,11 @@ import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.intake.RegisterAnswer.RefusedException;
-import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.LostCommits;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
@@ -62,7 +62,7 @@ public final class PaymentIntake {
         this.payments = new Payments(transactions);
     }
 
-    /** As {@link #register(Payment, History)}, without earlier refunds. */
+    /** As {@link #register(Payment, DeclaredHistory)}, without earlier refunds. */
     public RegisterAnswer register(Payment payment) {
         return register(payment, null);
     }
@@ -73,16 +73,16 @@ public final class PaymentIntake {
      *
      * @param history null if the payment has no earlier refunds
      */
-    public RegisterAnswer register(Payment payment, @Nullable History history) {
-        return RegisterAnswer.of(() -> {
+    public RegisterAnswer register(Payment payment, @Nullable DeclaredHistory history) {
+        return RegisterAnswer.catchingRefusal(() -> {
             try {
                 return write(sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
             } catch (DuplicateKeyException taken) {
                 requireNoConflict(payments, payment);
-                if (payments.find(payment.at()).isEmpty()) {
+                if (payments.find(payment.providerRef()).isEmpty()) {
                     throw taken;
                 }
-                return write(sql -> new RegisterAnswer.Same(update(lock(sql, payment), payment, history)));
+                return write(sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
             }
         });
     }
@@ -94,16 +94,16 @@ public final class PaymentIntake {
     public Map<String, RegisterAnswer.Refused> registerAll(String scope, List<Payment> all) {
         Set<Payment> stored =
                 transactions
-                        .read(sql -> Balances.findAll(
+                        .read(sql -> PaymentTables.findAll(
                                 sql, scope, all.stream().map(Payment::paymentId).toList()))
                         .stream()
-                        .map(Balances::payment)
+                        .map(PaymentTables::toPayment)
                         .collect(Collectors.toSet());
         Set<String> taken = stored.stream().map(Payment::paymentId).collect(Collectors.toCollection(HashSet::new));
         Map<List<String>, List<Payment>> newByAccount = new HashMap<>();
         List<Payment> singly = new ArrayList<>();
         for (Payment payment : all) {
-            List<String> account = List.of(payment.at().provider(), payment.at().account());
+            List<String> account = List.of(payment.providerRef().provider(), payment.providerRef().account());
             if (taken.add(payment.paymentId())) {
                 newByAccount.computeIfAbsent(account, any -> new ArrayList<>()).add(payment);
             } else if (!stored.contains(payment)) {
@@ -143,26 +143,26 @@ public final class PaymentIntake {
         }
     }
 
-    private static StoredPayment insert(DSLContext sql, Payment payment, @Nullable History history) {
+    private static StoredPayment insert(DSLContext sql, Payment payment, @Nullable DeclaredHistory history) {
         StoredPayment stored = LockedPayment.insert(sql, payment);
         return history == null ? stored : update(lock(sql, payment), payment, history);
     }
 
-    private static StoredPayment update(LockedPayment locked, Payment payment, @Nullable History history) {
-        requireSame(Balances.payment(locked.row), payment);
+    private static StoredPayment update(LockedPayment locked, Payment payment, @Nullable DeclaredHistory history) {
+        requireSame(PaymentTables.toPayment(locked.row), payment);
         boolean changed = payment.captured().minor() > locked.row.getCapturedMinor();
         if (changed) {
-            locked.registerAs(payment);
+            locked.replaceRegistration(payment);
         }
         changed |= history != null && EarlierRefunds.declare(locked, history);
         if (changed) {
             recheckReviews(locked);
         }
-        return locked.stored();
+        return locked.snapshot();
     }
 
     /** Whether the stored payment has all of these refunds already, so that its provider need not be asked about them again. */
-    public boolean knows(Payment stored, List<EarlierRefund> refunds) {
+    public boolean hasEarlierRefunds(Payment stored, List<EarlierRefund> refunds) {
         return refunds.isEmpty() || transactions.read(sql -> EarlierRefunds.areDeclared(lock(sql, stored), refunds));
     }
 
@@ -180,13 +180,13 @@ public final class PaymentIntake {
     }
 
     private static boolean isSameExceptAmount(Payment one, Payment other) {
-        return one.at().equals(other.at())
+        return one.providerRef().equals(other.providerRef())
                 && one.captured().currency().equals(other.captured().currency());
     }
 
     /** Throws a {@link RefusedException} if the provider's id is registered for another payment. The refusal names the other payment only to its own caller. */
     public static void requireOwner(KnownPayments payments, Payment payment) {
-        Payment owner = payments.find(payment.at()).map(StoredPayment::payment).orElse(payment);
+        Payment owner = payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
         if (!owner.scope().equals(payment.scope())) {
             throw conflict("provider_payment_id is registered by another caller; only its owner can refund a payment");
         }
@@ -198,9 +198,9 @@ public final class PaymentIntake {
 
     /** Replaces a registration that was wrong, and records that in the audit log. Only the amount can change once a refund was sent. */
     public RegisterAnswer correct(Payment right) {
-        return RegisterAnswer.of(() -> {
+        return RegisterAnswer.catchingRefusal(() -> {
             try {
-                return transactions.write(sql -> new RegisterAnswer.Same(correct(lock(sql, right), right)));
+                return transactions.write(sql -> new RegisterAnswer.AlreadyRegistered(correct(lock(sql, right), right)));
             } catch (DuplicateKeyException taken) {
                 requireOwner(payments, right);
                 throw taken;
@@ -209,9 +209,9 @@ public final class PaymentIntake {
     }
 
     private static StoredPayment correct(LockedPayment locked, Payment right) {
-        Payment wrong = Balances.payment(locked.row);
+        Payment wrong = PaymentTables.toPayment(locked.row);
         if (wrong.equals(right)) {
-            return locked.stored();
+            return locked.snapshot();
         }
         boolean onlyTheAmount = isSameExceptAmount(wrong, right);
         if (!onlyTheAmount) {
@@ -219,8 +219,8 @@ public final class PaymentIntake {
             requireNothingLeftBehind(locked.allBooks(), wrong, right);
             requireNoRefundByProviderId(locked);
         }
-        locked.registerAs(right);
-        long missing = locked.row.getExcessMinor() - locked.allBooks().unsent();
+        locked.replaceRegistration(right);
+        long missing = locked.row.getExcessMinor() - locked.allBooks().unsentMinor();
         if (onlyTheAmount
                 && missing > 0
                 && right.captured().minor() < wrong.captured().minor()) {
@@ -229,8 +229,8 @@ public final class PaymentIntake {
                     "captured_minor must cover what has left the payment or is being sent; it is " + missing
                             + " too low");
         }
-        if (!wrong.at().equals(right.at())) {
-            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::doubtAgain);
+        if (!wrong.providerRef().equals(right.providerRef())) {
+            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::reopenDoubt);
         }
         recheckReviews(locked);
         // Re-evaluate the holds of open refunds, because approvals and disputes are tied to the provider's payment id.
@@ -240,10 +240,10 @@ public final class PaymentIntake {
                 new OperatorActions.Action(
                         "caller " + right.scope(),
                         OperatorActions.Kind.CORRECT_PAYMENT,
-                        new OperatorActions.About(right.scope().value(), null, right.paymentId(), right.captured()),
+                        new OperatorActions.ActionTarget(right.scope().value(), null, right.paymentId(), right.captured()),
                         "was " + describe(wrong),
                         null));
-        return locked.stored();
+        return locked.snapshot();
     }
 
     /**
@@ -251,7 +251,7 @@ public final class PaymentIntake {
      * pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's customer.
      */
     private static void requireNoRefundByProviderId(LockedPayment locked) {
-        LockedRefund other = lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.BY_PROVIDERS_ID.isTrue()))
+        LockedRefund other = lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.NAMED_BY_PROVIDER_PAYMENT_ID.isTrue()))
                 .findAny()
                 .orElse(null);
         if (other != null) {
@@ -278,7 +278,7 @@ public final class PaymentIntake {
      */
     private static void requireNothingLeftBehind(PaymentBooks books, Payment wrong, Payment right) {
         Set<Outflow.Source> ownWord = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
-        if (!wrong.at().equals(right.at())
+        if (!wrong.providerRef().equals(right.providerRef())
                 && books.outflows().stream()
                         .filter(Outflow::counts)
                         .anyMatch(outflow -> outflow.assigned() || ownWord.contains(outflow.source()))) {
@@ -286,8 +286,8 @@ public final class PaymentIntake {
                     "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
                             + " right payment under another payment_id");
         }
-        boolean onlyTheId = wrong.at().provider().equals(right.at().provider())
-                && wrong.at().account().equals(right.at().account())
+        boolean onlyTheId = wrong.providerRef().provider().equals(right.providerRef().provider())
+                && wrong.providerRef().account().equals(right.providerRef().account())
                 && wrong.captured().currency().equals(right.captured().currency());
         if (!onlyTheId && books.sums().reserved() > 0) {
             throw conflict(
@@ -297,9 +297,9 @@ public final class PaymentIntake {
     }
 
     private static void recheckReviews(LockedPayment locked) {
-        locked.write();
+        locked.flush();
         lockRefunds(locked, REFUND_JOBS.FIRST_SENT_AT.isNull().and(REFUND_JOBS.REVIEW_REASON.in(RECHECKED_REVIEW_REASONS)))
-                .forEach(refund -> EvidenceRule.judgeAgain(refund, "its caller has changed the payment"));
+                .forEach(refund -> EvidenceApplier.scheduleReconcile(refund, "its caller has changed the payment"));
     }
 
     private static Stream<LockedRefund> lockRefunds(LockedPayment locked, Condition which) {
@@ -307,7 +307,7 @@ public final class PaymentIntake {
                 .sql
                 .select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(Balances.refundsOf(locked.row), which)
+                .where(PaymentTables.refundsOf(locked.row), which)
                 .fetch(REFUND_JOBS.ID)
                 .stream()
                 .map(id -> LockedRefund.lock(locked.sql, id));
@@ -325,8 +325,8 @@ public final class PaymentIntake {
     }
 
     private static String describe(Payment payment) {
-        return payment.captured() + ", taken with " + payment.at().provider() + " as "
-                + payment.at().providerPaymentId();
+        return payment.captured() + ", taken with " + payment.providerRef().provider() + " as "
+                + payment.providerRef().providerPaymentId();
     }
 
     private static RefusedException conflict(String message) {

@@ -15,7 +15,7 @@ import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -33,7 +33,7 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
@@ -89,7 +89,7 @@ public final class RefundIntake {
     }
 
     /** A copy that starts no workflow, for a request that is accepted from within its own workflow. */
-    public RefundIntake inItsWorkflow() {
+    public RefundIntake withoutWorkflowStart() {
         return new RefundIntake(transactions, contracts, limits, approvalAbove, admissions, request -> {});
     }
 
@@ -115,7 +115,7 @@ public final class RefundIntake {
     }
 
     /** Whether any refund is stored under this key. */
-    public boolean has(RefundKey key) {
+    public boolean exists(RefundKey key) {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
@@ -152,7 +152,7 @@ public final class RefundIntake {
         }
         payment.row.setFirstRefusedAt(payment.lockedAt);
         if (!payment.row.getPlain()) {
-            payment.recount();
+            payment.markForRecount();
         }
         return true;
     }
@@ -185,11 +185,11 @@ public final class RefundIntake {
     /** Whether the caller has repeated the key of an operator's unpaid request, which operators can still reject or withdraw. */
     private boolean repeatsOperatorRequest(RefundRequest request, AcceptAnswer answer) {
         return answer instanceof AlreadyAccepted
-                && transactions.read(sql -> isOperatorsUnpaid(Objects.requireNonNull(Jobs.find(sql, request.key()))));
+                && transactions.read(sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
     }
 
     /** Whether an operator requested this refund and it has not succeeded. A caller's request with the same key is noted as refused. */
-    public static boolean isOperatorsUnpaid(RefundJobsRecord stored) {
+    public static boolean isUnpaidOperatorRequest(RefundJobsRecord stored) {
         return stored.getRequestedBy() != null && RefundState.of(stored.getState()) != RefundState.SUCCEEDED;
     }
 
@@ -211,7 +211,7 @@ public final class RefundIntake {
             boolean isCancelled) {}
 
     /** A batch line, with what its check saw: the provider's payment, and the id of that payment's newest refund (0 if it had none). */
-    public record BatchRequest(RefundRequest request, Payment.At at, long newestChecked) {}
+    public record BatchRequest(RefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
 
     private record InBatch(BatchTerms terms, BatchRequest line, DailyLimits.Allowance allowance) {}
 
@@ -226,7 +226,7 @@ public final class RefundIntake {
         List<RefundRequest> requests = lines.stream().map(BatchRequest::request).toList();
         // Wait only for the first payment's lock, so that we never wait while holding another payment.
         lock(sql, requests.getFirst());
-        Map<String, LockedPayment> payments = LockedPayment.lockFree(
+        Map<String, LockedPayment> payments = LockedPayment.lockSkippingBusy(
                 sql,
                 batch.scope(),
                 requests.stream().map(RefundRequest::paymentId).toList());
@@ -236,7 +236,7 @@ public final class RefundIntake {
                 requests.stream()
                         .map(request -> request.key().operationKey().value())
                         .toList());
-        PlainSql.gatherAppends(sql);
+        PlainSql.deferInserts(sql);
         DailyLimits.Allowance allowance = limits.new Allowance(sql, batch.scope());
         List<AcceptAnswer> answers = new ArrayList<>();
         for (BatchRequest line : lines) {
@@ -256,7 +256,7 @@ public final class RefundIntake {
             }
             boolean isUnpaid = answer instanceof Conflict
                     || answer instanceof Refused
-                    || (stored != null && isOperatorsUnpaid(stored));
+                    || (stored != null && isUnpaidOperatorRequest(stored));
             if (batch.operator() == null && isUnpaid) {
                 noteRefusal(payment);
             }
@@ -273,7 +273,7 @@ public final class RefundIntake {
      * @param earlierMinor what the batch's earlier lines take of the payment
      */
     public @Nullable Refused checkLine(RefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
-        Refused invalid = RequestValidation.fault(
+        Refused invalid = RequestValidation.firstError(
                 request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
         if (invalid != null || payment == null) {
             return invalid;
@@ -281,14 +281,14 @@ public final class RefundIntake {
         RefusalCode refusal = refusal(
                 payment,
                 earlierMinor + request.amount().minor(),
-                () -> transactions.read(sql -> undecidedMinor(sql, payment, Balances.books(sql, payment))));
-        return refusal == null ? limits.check(request) : lineRefusal(refusal, payment, earlierMinor);
+                () -> transactions.read(sql -> undecidedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
+        return refusal == null ? limits.checkAmountAlone(request) : lineRefusal(refusal, payment, earlierMinor);
     }
 
     /** Whether a caller's further refunds of this sum would need an approval. The payment need not be registered yet. */
     public boolean needsApproval(PaymentsRecord payment, long amountMinor) {
         return needsApproval(
-                payment, amountMinor, () -> transactions.read(sql -> Balances.withoutApproval(sql, payment)));
+                payment, amountMinor, () -> transactions.read(sql -> PaymentTables.minorWithoutApproval(sql, payment)));
     }
 
     /** The refusal of a batch line. Unlike {@link #balanceRefusal}, it is never replayed, so its message can name the balance. */
@@ -371,7 +371,7 @@ public final class RefundIntake {
     }
 
     private static long undecidedMinor(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
-        return Balances.undecided(sql, payment) + books.sums().reported();
+        return PaymentTables.minorAwaitingApproval(sql, payment) + books.sums().reported();
     }
 
     /**
@@ -398,12 +398,12 @@ public final class RefundIntake {
             @Nullable String operator,
             @Nullable InBatch batch) {
         ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
-        Refused invalid = RequestValidation.fault(request, locked == null ? null : locked.row, contract);
+        Refused invalid = RequestValidation.firstError(request, locked == null ? null : locked.row, contract);
         if (invalid != null) {
             return refuseWithoutStoring(sql, request, invalid);
         }
         LockedPayment payment = Objects.requireNonNull(locked);
-        if (batch != null && !payment.at().equals(batch.line().at())) {
+        if (batch != null && !payment.providerRef().equals(batch.line().providerRef())) {
             String message =
                     "payment_id: its registration was corrected after the batch's check; upload the line again";
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
@@ -414,7 +414,7 @@ public final class RefundIntake {
                 refusal != null && mayBeLostRequest(payment, request.amount().minor(), operator, batch);
         if (mayBeLost) {
             refusal = null;
-            payment.recount();
+            payment.markForRecount();
         }
         if (refusal != null && batch != null) {
             return refuseWithoutStoring(sql, request, lineRefusal(refusal, payment.row, 0));
@@ -424,7 +424,7 @@ public final class RefundIntake {
         }
         Refused tooLarge = refusal != null || (batch != null && batch.terms().isCancelled())
                 ? null
-                : batch == null ? limits.check(request) : batch.allowance().take(request);
+                : batch == null ? limits.checkAmountAlone(request) : batch.allowance().tryCount(request);
         if (tooLarge != null) {
             return refuseWithoutStoring(sql, request, tooLarge);
         }
@@ -434,20 +434,20 @@ public final class RefundIntake {
                     sql,
                     new OperatorActions.Action(
                             operator,
-                            OperatorActions.Kind.ASK,
-                            OperatorActions.About.refund(row),
+                            OperatorActions.Kind.REQUEST_REFUND,
+                            OperatorActions.ActionTarget.refund(row),
                             refusal == null ? null : "refused: " + refusal.word(),
                             row.getReason()));
         }
         if (refusal != null) {
             row.setFailureCode(refusal.word());
             row.setRequestedBy(operator);
-            Transitions.insert(payment, row, Cause.REFUSED);
+            Transitions.insert(payment, row, TransitionCause.REFUSED);
             return TransactionResult.commit(balanceRefusal(refusal));
         }
         boolean needsApproval = operator != null
                 || needsApproval(
-                        payment.row, request.amount().minor(), () -> Balances.withoutApproval(sql, payment.row));
+                        payment.row, request.amount().minor(), () -> PaymentTables.minorWithoutApproval(sql, payment.row));
         boolean awaitsApproval =
                 needsApproval && (batch == null || !batch.terms().isApproved());
         if (batch != null) {
@@ -458,13 +458,13 @@ public final class RefundIntake {
         } else if (batch == null) {
             queueOrStart(sql, row, payment.row);
         }
-        Transitions.insert(payment, row, Cause.ACCEPTED);
+        Transitions.insert(payment, row, TransitionCause.ACCEPTED);
         if (awaitsApproval) {
             Holds.proposeSend(payment, row);
         }
 
         // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
-        Refused overLimit = operator == null && batch == null ? limits.count(sql, request, row.getCreatedAt()) : null;
+        Refused overLimit = operator == null && batch == null ? limits.tryCount(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
@@ -478,8 +478,8 @@ public final class RefundIntake {
         row.setLane(Lane.BULK.word());
         row.setApprovalRequired(needsApproval);
         if (batch.terms().isApproved()) {
-            row.setApprovedDigest(Holds.digest(row, batch.line().at().providerPaymentId()));
-            row.setNewestChecked(batch.line().newestChecked());
+            row.setApprovedDigest(Holds.approvalDigest(row, batch.line().providerRef().providerPaymentId()));
+            row.setNewestChecked(batch.line().newestRefundIdAtCheck());
         }
     }
 
@@ -494,11 +494,11 @@ public final class RefundIntake {
         if (admissions == null) {
             return;
         }
-        Permits permits = admissions.admitAtOnce(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
+        Permits permits = admissions.tryAdmitNewRefund(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
         if (permits != null) {
             Transactions.afterCommit(sql, () -> startWorkflow.accept(Jobs.request(row)));
             // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
-            Transactions.afterRollback(sql, () -> admissions.giveBack(permits));
+            Transactions.afterRollback(sql, () -> admissions.returnPermits(permits));
         }
     }
 
@@ -516,7 +516,7 @@ public final class RefundIntake {
         row.setReason(request.extras().reason());
         row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
         row.setBulk(request.extras().bulk());
-        row.setByProvidersId(
+        row.setNamedByProviderPaymentId(
                 request.payment() != null && !request.payment().paymentId().equals(request.paymentId()));
         row.setProvider(payment.row.getProvider());
         row.setProviderAccount(payment.row.getProviderAccount());

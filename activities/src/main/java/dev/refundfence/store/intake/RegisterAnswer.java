@@ -11,12 +11,12 @@ public sealed interface RegisterAnswer {
     record Registered(StoredPayment payment) implements RegisterAnswer {}
 
     /** The payment was already registered, and has been updated with whatever was new in the request. */
-    record Same(StoredPayment payment) implements RegisterAnswer {}
+    record AlreadyRegistered(StoredPayment payment) implements RegisterAnswer {}
 
     /** Nothing was stored or changed. {@code message} names the field and the fix, for the caller. */
     record Refused(RefusalCode code, String message) implements RegisterAnswer {}
 
-    /** Aborts a registration and rolls its transaction back. {@link #of} turns it into a {@link Refused}. */
+    /** Aborts a registration and rolls its transaction back. {@link #catchingRefusal} turns it into a {@link Refused}. */
     final class RefusedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -29,7 +29,7 @@ public sealed interface RegisterAnswer {
     }
 
     /** What {@code registration} returns, or the refusal that it throws. */
-    static RegisterAnswer of(Supplier<RegisterAnswer> registration) {
+    static RegisterAnswer catchingRefusal(Supplier<RegisterAnswer> registration) {
         try {
             return registration.get();
         } catch (RefusedException refused) {

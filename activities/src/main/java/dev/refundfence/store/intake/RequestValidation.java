@@ -14,7 +14,7 @@ final class RequestValidation {
     private RequestValidation() {}
 
     /** The first validation error, in the order that the API documents; null if the request is valid. */
-    static @Nullable Refused fault(
+    static @Nullable Refused firstError(
             RefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
         if (payment == null) {
             return new Refused(
@@ -47,11 +47,11 @@ final class RequestValidation {
         if (amount.minor() > Money.MAX_MINOR) {
             return "amount_minor must be at most " + Money.MAX_MINOR;
         }
-        String inexpressible = contract.terms().fault(amount);
+        String inexpressible = contract.capabilities().amountError(amount);
         if (inexpressible != null) {
             return "amount_minor: " + inexpressible;
         }
-        if (amount.minor() != captured && !contract.terms().partial()) {
+        if (amount.minor() != captured && !contract.capabilities().partialRefunds()) {
             return "amount_minor: the payment's provider is not known to support partial refunds; the full amount is "
                     + captured;
         }

@@ -62,7 +62,7 @@ public final class Admissions {
     private static final int MAX_UNCLAIMED = 64;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
-    // While nothing waits, each instance holds the permits of this many seconds, so that admitAtOnce needs no SQL.
+    // While nothing waits, each instance holds the permits of this many seconds, so that tryAdmitNewRefund needs no SQL.
     private static final double RESERVE_SECONDS = 0.2;
 
     private static final Field<Boolean> HAS_EARLIER_REFUNDS = DSL.field(DSL.exists(DSL.selectOne()
@@ -90,13 +90,13 @@ public final class Admissions {
      * A refund whose workflow must be started or woken.
      *
      * @param attempt how many claims it has had; after the first, its workflow is probably running
-     * @param ranOut whether its previous admission ran out unclaimed, so that its workflow may be stuck
+     * @param previousAdmissionExpired whether its previous admission ran out unclaimed, so that its workflow may be stuck
      */
-    public record Refund(long jobId, RefundRequest request, Permits permits, long attempt, boolean ranOut)
+    public record Refund(long jobId, RefundRequest request, Permits permits, long attempt, boolean previousAdmissionExpired)
             implements Work {}
 
     /**
-     * A look-up of an outflow (a refund or dispute at the provider), or a read of a payment. Report its end with {@link #lookedUp}.
+     * A look-up of an outflow (a refund or dispute at the provider), or a read of a payment. Report its end with {@link #lookUpFinished}.
      *
      * @param outflowId null for a read of the payment
      * @param scope null, like {@code paymentId}, for an outflow whose payment is not known
@@ -196,7 +196,7 @@ public final class Admissions {
         return sql.select(
                         PROVIDER_RATE_LIMITS.PROVIDER,
                         DatabaseClock.NOW,
-                        PROVIDER_RATE_LIMITS.PAID_UNTIL,
+                        PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL,
                         PROVIDER_CONTROLS.CALLS_PER_SECOND.coerce(Double.class),
                         DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false),
                         DSL.coalesce(PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW), false))
@@ -209,7 +209,7 @@ public final class Admissions {
 
     private void createRateLimitRows() {
         for (String provider : providers.keySet()) {
-            transactions.writeBookkeeping(sql -> sql.insertInto(PROVIDER_RATE_LIMITS)
+            transactions.writeHousekeeping(sql -> sql.insertInto(PROVIDER_RATE_LIMITS)
                     .values(provider, Instant.EPOCH)
                     .onDuplicateKeyIgnore()
                     .execute());
@@ -246,7 +246,7 @@ public final class Admissions {
             if (limit.lockedOut()) {
                 return false;
             }
-            if (queue.isOfOutflows()) {
+            if (queue.isOutflowQueue()) {
                 return isOfConfiguredAccount(queue) && System.nanoTime() - provider.lookUpsPausedUntilNanos >= 0;
             }
             return sendsAllowed || !queue.lane().sends();
@@ -257,7 +257,7 @@ public final class Admissions {
         }
 
         private Instant dueCutoff(WorkQueue queue) {
-            return isOfConfiguredAccount(queue) ? limit.now() : limit.now().minus(Claims.WAIT_FOR_ITS_ACCOUNT);
+            return isOfConfiguredAccount(queue) ? limit.now() : limit.now().minus(Claims.MAX_WAIT_FOR_ACCOUNT);
         }
 
         private Unclaimed countUnclaimed(DSLContext sql, List<WorkQueue> queues) {
@@ -275,11 +275,11 @@ public final class Admissions {
         }
 
         List<Work> run() {
-            double heldPermits = balances.of(name);
+            double heldPermits = balances.balanceOf(name);
             double perSecond = Objects.requireNonNullElse(
-                    limit.perSecond(), provider.account.contract().wire().callsPerSecond());
+                    limit.perSecond(), provider.account.contract().httpLimits().callsPerSecond());
             double reserve = RESERVE_SECONDS * perSecond;
-            TokenBucket shared = TokenBucket.of(perSecond, limit.paidUntil(), limit.now());
+            TokenBucket shared = TokenBucket.restore(perSecond, limit.paidUntil(), limit.now());
             Selection selection = new Selection(shared.minus(-heldPermits));
             boolean balanceIsInRange = due.isEmpty()
                     ? heldPermits >= 0 && heldPermits <= 2 * reserve && (heldPermits >= reserve * 3 / 4 || !shared.hasRoom())
@@ -313,8 +313,8 @@ public final class Admissions {
             // The last statement, because all instances share this row, and it stays locked until the commit.
             int updated = PlainSql.execute(
                     sql,
-                    "UPDATE provider_rate_limits SET paid_until = ? WHERE provider = ? AND paid_until = ?",
-                    selection.bucket.minus(kept).paidUntil(limit.now()),
+                    "UPDATE provider_rate_limits SET permits_used_until = ? WHERE provider = ? AND permits_used_until = ?",
+                    selection.bucket.minus(kept).permitsUsedUntil(limit.now()),
                     name,
                     limit.paidUntil());
             if (updated == 0) {
@@ -329,8 +329,8 @@ public final class Admissions {
             Map<Integer, List<Long>> byPermits = new HashMap<>();
             for (Work work : admitted) {
                 if (work instanceof Refund refund) {
-                    if (refund.ranOut()) {
-                        Transactions.reportAfterCommit(sql, new MetricEvent.AdmissionRanOut());
+                    if (refund.previousAdmissionExpired()) {
+                        Transactions.reportAfterCommit(sql, new MetricEvent.AdmissionExpired());
                     }
                     byPermits
                             .computeIfAbsent(refund.permits().count(), count -> new ArrayList<>())
@@ -339,7 +339,7 @@ public final class Admissions {
             }
             byPermits.forEach((permits, ids) -> sql.update(REFUND_JOBS)
                     .set(REFUND_JOBS.LANE, Lane.ADMITTED.word())
-                    .set(REFUND_JOBS.WAKE_AT, DatabaseClock.in(timeout))
+                    .set(REFUND_JOBS.WAKE_AT, DatabaseClock.nowPlus(timeout))
                     .set(REFUND_JOBS.PERMITS, permits)
                     .where(REFUND_JOBS.ID.in(ids))
                     .execute());
@@ -367,7 +367,7 @@ public final class Admissions {
                 }
                 // The look-up of an outflow has no workflow, so a slow Temporal does not delay it.
                 return bucket.hasRoom()
-                        && (queue.isOfOutflows()
+                        && (queue.isOutflowQueue()
                                 ? outflowLookUps < MAX_LOOK_UPS_IN_FLIGHT
                                 : unclaimed.allowAnother(bucket));
             }
@@ -399,7 +399,7 @@ public final class Admissions {
             private List<Work> readPage(DSLContext sql, WorkQueue queue) {
                 double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
-                return queue.isOfOutflows() ? readDueLookUps(sql, queue, size) : lockDueRefunds(sql, queue, size);
+                return queue.isOutflowQueue() ? readDueLookUps(sql, queue, size) : lockDueRefunds(sql, queue, size);
             }
         }
 
@@ -417,7 +417,7 @@ public final class Admissions {
                             REFUND_JOBS.UPLOADED_AT,
                             HAS_EARLIER_REFUNDS)
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
-                    .where(queue.refunds(), REFUND_JOBS.DUE_AT.le(dueCutoff(queue)))
+                    .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.le(dueCutoff(queue)))
                     .orderBy(REFUND_JOBS.DUE_AT)
                     .limit(size)
                     .forUpdate()
@@ -490,7 +490,7 @@ public final class Admissions {
     }
 
     /** Reports that an admitted look-up has ended. The provider's other look-ups wait for {@code pause}, which may be zero. */
-    public void lookedUp(LookUp lookUp, Duration pause) {
+    public void lookUpFinished(LookUp lookUp, Duration pause) {
         ProviderState provider =
                 Objects.requireNonNull(providers.get(lookUp.permits().provider()));
         if (pause.isPositive()) {
@@ -505,7 +505,7 @@ public final class Admissions {
      *
      * @return the permits, which must be given back if the transaction does not commit; null if the refund must queue
      */
-    public @Nullable Permits admitAtOnce(RefundJobsRecord row, boolean hasEarlierRefunds) {
+    public @Nullable Permits tryAdmitNewRefund(RefundJobsRecord row, boolean hasEarlierRefunds) {
         ProviderState provider = providers.get(row.getProvider());
         if (closed || provider == null || !provider.account.account().equals(row.getProviderAccount())) {
             return null;
@@ -523,8 +523,8 @@ public final class Admissions {
     }
 
     /** Returns unused permits to this instance's balance. */
-    public void giveBack(Permits permits) {
-        balances.giveBack(permits);
+    public void returnPermits(Permits permits) {
+        balances.returnPermits(permits);
     }
 
     /** From now on this instance grants no claim, and leaves its work to the other instances. */

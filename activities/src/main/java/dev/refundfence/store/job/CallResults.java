@@ -8,7 +8,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.DatabaseTrust;
@@ -22,7 +22,7 @@ import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.evidence.OutcomeColumns;
-import dev.refundfence.store.job.FencedCalls.Stored;
+import dev.refundfence.store.job.FencedCalls.StoreOutcome;
 import dev.refundfence.store.payment.Outflows;
 import java.util.List;
 import java.util.Objects;
@@ -37,8 +37,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
 
-    Stored store(DSLContext sql, CallResult result) {
-        return storeSuccessfulSend(sql, result) ? Stored.IN_TIME : store(LockedRefund.lock(sql, result.key()), result);
+    StoreOutcome store(DSLContext sql, CallResult result) {
+        return storeSuccessfulSend(sql, result) ? StoreOutcome.IN_TIME : store(LockedRefund.lock(sql, result.key()), result);
     }
 
     /** Fast path: stores a successful send in one statement, if its claim still holds the refund. Returns false in every other case. */
@@ -48,18 +48,18 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 && result.outcome() instanceof ProviderOutcome.Succeeded
                 && reply != null
                 && reply.hint() == null
-                && ObservationLog.appendSuccessIfHeld(sql, result, reply);
+                && ObservationLog.appendSuccessIfStillClaimed(sql, result, reply);
         if (stored) {
             PausePoint.ROW_LOCKED.reach();
-            Transactions.reportAfterCommit(sql, new MetricEvent.Observed("send", true));
+            Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
         }
         return stored;
     }
 
-    private Stored store(@Nullable LockedRefund refund, CallResult received) {
+    private StoreOutcome store(@Nullable LockedRefund refund, CallResult received) {
         if (refund == null) {
             LOG.error("the database has lost refund {}, whose call ended as {}", received.key(), received.outcome());
-            return Stored.NO_REFUND;
+            return StoreOutcome.REFUND_LOST;
         }
         CallResult result = withFirstRefundId(refund, received);
         ProviderOutcome outcome = result.outcome();
@@ -72,7 +72,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 outcome.word(),
                 notSent == null ? null : notSent.reason().word(),
                 OutcomeColumns.detail(outcome),
-                Backoff.askedFor(outcome).toMillis(),
+                Backoff.retryAfter(outcome).toMillis(),
                 result.fence().claimId().toString());
         if (recorded == 1
                 && result.kind() == NextAction.SEND
@@ -80,7 +80,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 && declined.replayed()) {
             declineEarlierSends(refund, result.fence().attempt().number());
         }
-        boolean late = !result.fence().equals(refund.holder());
+        boolean late = !result.fence().equals(refund.currentFence());
         if (result.reply() != null) {
             storeAndApplyReply(refund, result, result.reply(), late);
         }
@@ -88,9 +88,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         // else's.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
-            refund.payment.recount();
+            refund.payment.markForRecount();
         }
-        return late ? Stored.LATE : Stored.IN_TIME;
+        return late ? StoreOutcome.LATE : StoreOutcome.IN_TIME;
     }
 
     /**
@@ -113,7 +113,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                         + "AND kind = 'send' AND called_at IS NOT NULL AND (outcome IS NULL OR outcome = 'unknown')",
                 "got no answer; attempt " + replayedAttempt + " got the provider's stored refusal for the same key",
                 refund.row.getId(),
-                refund.row.getKeyRenewedAfter(),
+                refund.row.getKeyRenewedAfterAttempt(),
                 replayedAttempt);
     }
 
@@ -124,14 +124,14 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     private CallResult withFirstRefundId(LockedRefund refund, CallResult result) {
         ProviderContract contract = contracts.apply(refund.row.getProvider());
         if (contract == null
-                || !contract.goesByDifference()
+                || !contract.looksUpByDifference()
                 || !(result.outcome() instanceof ProviderOutcome.Succeeded(String id))) {
             return result;
         }
-        String local = ShownRefund.LOCAL + refund.row.getProviderKey();
+        String local = ParsedRefund.LOCAL_ID_PREFIX + refund.row.getProviderKey();
         // Not the refund's own history, which must be read after this reply is stored.
         String first = RefundHistory.read(refund.sql, refund.row).observations().stream()
-                .filter(earlier -> earlier.verified() && earlier.outcome() instanceof ProviderOutcome.Succeeded)
+                .filter(earlier -> earlier.isProof() && earlier.outcome() instanceof ProviderOutcome.Succeeded)
                 .map(Observation::providerRefundId)
                 .findFirst()
                 .orElse(refund.row.getProviderRefundId());
@@ -150,7 +150,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /** Appends the call's reply to the evidence log, as a proof unless its origin is a hint. Returns its id. */
-    private static long appendReply(DSLContext sql, Origin origin, ObservationLog.About about, CallResult result) {
+    private static long appendReply(DSLContext sql, Origin origin, ObservationLog.RefundReference about, CallResult result) {
         String key = ObservationLog.replyKey(
                 origin.source().word(), result.fence().claimId().toString());
         return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
@@ -163,12 +163,12 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (reported != null) {
             var placed = new ReportedRefund(
                     reported.providerRefundId(), List.of(order.providerPaymentId()), reported.amount(), reported.status());
-            EvidenceRule.count(sql, null, placed, origin, result.outcome());
+            EvidenceApplier.applyReport(sql, null, placed, origin, result.outcome());
         }
         return appendReply(
                 sql,
                 origin,
-                new ObservationLog.About(null, null, order.providerKey().value(), null),
+                new ObservationLog.RefundReference(null, null, order.providerKey().value(), null),
                 result);
     }
 
@@ -178,30 +178,30 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         ProviderContract contract = contracts.apply(row.getProvider());
         Origin origin = refund.payment.origin(
                 source(result),
-                late ? Origin.Grade.PROOF : Origin.Grade.CURRENT,
+                late ? Origin.Grade.PROOF : Origin.Grade.LATEST_PROOF,
                 contract == null || contract.isFailureFinal());
         long id = appendReply(
-                refund.sql, origin, new ObservationLog.About(row.getId(), attempt, row.getProviderKey(), null), result);
+                refund.sql, origin, new ObservationLog.RefundReference(row.getId(), attempt, row.getProviderKey(), null), result);
         Transactions.reportAfterCommit(
-                refund.sql, new MetricEvent.Observed(origin.source().word(), true));
+                refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
             // Only a late reply is marked as unread. A timely one is evaluated by its own claim's write, before any
             // other send.
-            EvidenceRule.arrived(refund, refund.history().observation(id));
+            EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
         // A timely success becomes an outflow in the fenced write; until then the reservation covers its amount. With a
         // hint it is recorded now, because the hint causes a read of the payment, which may come before that write.
         if (late || !succeeded || hint != null) {
-            EvidenceRule.count(refund, result.outcome(), reply, origin);
+            EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
         }
         Money total = hint == null ? null : hint.refunded();
         if (total != null && (succeeded || result.outcome() instanceof ProviderOutcome.Pending)) {
             Outflows.compareTotal(refund.payment, origin, total);
         } else if (hint != null) {
-            Outflows.hint(refund.payment, origin, hint);
+            Outflows.applyPaymentHint(refund.payment, origin, hint);
         }
     }
 }

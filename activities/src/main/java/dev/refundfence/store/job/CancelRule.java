@@ -1,7 +1,7 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.DatabaseTrust;
 
 /**
@@ -13,38 +13,38 @@ public final class CancelRule {
     private CancelRule() {}
 
     /** Whether the refund is ready and no send can have begun. */
-    public static boolean allows(LockedRefund refund) {
+    public static boolean canCancel(LockedRefund refund) {
         return refund.state() == RefundState.READY
                 && refund.row.getFirstSentAt() == null
-                && !EvidenceRule.hasUnreadProof(refund)
+                && !EvidenceApplier.hasUnreadProof(refund)
                 && refund.facts().trust().allowsCancel();
     }
 
-    /** Closes the refund as cancelled. Check {@link #allows} first. */
+    /** Closes the refund as cancelled. Check {@link #canCancel} first. */
     public static void cancel(LockedRefund refund) {
-        boolean isWithBatch = refund.history().batch() == BatchGate.CANCELLED;
+        boolean isWithBatch = refund.history().batchGate() == BatchGate.CANCELLED;
         String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getScope();
-        Transitions.apply(refund, Cause.CANCELLED, actor, "no send was begun");
+        Transitions.apply(refund, TransitionCause.CANCELLED, actor, "no send was begun");
     }
 
     /** Cancels a refund of a cancelled batch if that is safe, or else stores the cancel as requested. Returns whether it wrote anything. */
     public static boolean cancelWithBatch(LockedRefund refund) {
         // This refund has never had a workflow, so none needs waking. Otherwise cancelling a batch of 100,000 would
         // start 100,000 runs that only read a closed row, and delay other refunds.
-        if (allows(refund)
+        if (canCancel(refund)
                 && refund.row.getAttempt() == 0
                 && refund.row.getPermits() == 0
                 && refund.row.getNextRunAt() != null) {
-            refund.answerWakeUp();
+            refund.acknowledgeWakeUp();
         }
-        return carryOut(refund) || remember(refund);
+        return completeRequestedCancel(refund) || requestCancel(refund);
     }
 
     /**
      * Sets {@code cancel_requested}, which blocks every send, on an open refund whose send a failover may have lost. Returns whether it
      * did.
      */
-    public static boolean remember(LockedRefund refund) {
+    public static boolean requestCancel(LockedRefund refund) {
         if (refund.state().isClosed()
                 || refund.row.getFirstSentAt() != null
                 || refund.facts().trust().allowsCancel()) {
@@ -58,8 +58,8 @@ public final class CancelRule {
     }
 
     /** Completes a requested cancel, if there is one and the refund is now known to be unsent. Returns whether it did. */
-    static boolean carryOut(LockedRefund refund) {
-        boolean due = refund.history().isCancelRequested() && allows(refund);
+    static boolean completeRequestedCancel(LockedRefund refund) {
+        boolean due = refund.history().isCancelRequested() && canCancel(refund);
         if (due) {
             cancel(refund);
         }

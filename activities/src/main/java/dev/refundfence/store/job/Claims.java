@@ -10,7 +10,7 @@ import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
@@ -32,7 +32,7 @@ public final class Claims {
      * How long a due refund waits for an instance that is configured for its merchant account. After that any instance claims it, so that
      * it reaches manual review in the end.
      */
-    static final Duration WAIT_FOR_ITS_ACCOUNT = Duration.ofHours(1);
+    static final Duration MAX_WAIT_FOR_ACCOUNT = Duration.ofHours(1);
 
     private static final Duration DELAY_AFTER_UNUSED_ADMISSION = Duration.ofSeconds(1);
 
@@ -77,7 +77,7 @@ public final class Claims {
         });
         transactions.report(new MetricEvent.ClaimRequested(answer));
         if (admissions != null && answer.fence() == null && answer.permits() != null) {
-            admissions.giveBack(answer.permits());
+            admissions.returnPermits(answer.permits());
         }
         return answer;
     }
@@ -90,8 +90,8 @@ public final class Claims {
             return TransactionResult.rollBack(new ClaimAnswer(Result.PAUSED, paused, null, null));
         }
         boolean wasAdmitted = refund.isAdmitted();
-        refund.answerWakeUp();
-        boolean changed = CancelRule.carryOut(refund) || Holds.update(refund);
+        refund.acknowledgeWakeUp();
+        boolean changed = CancelRule.completeRequestedCancel(refund) || Holds.update(refund);
         ClaimAnswer refusal = refusal(refund, claimId, hasAdmission);
         if (refusal == null) {
             return TransactionResult.commit(grant(refund, claimId));
@@ -120,13 +120,13 @@ public final class Claims {
             return refused(status.state().isClosed() ? Result.CLOSED : Result.IN_REVIEW, refund, status);
         }
         if (status.dueIn().isPositive()) {
-            return refused(refund.holder() == null ? Result.NOT_DUE : Result.BUSY, refund, status);
+            return refused(refund.currentFence() == null ? Result.NOT_DUE : Result.BUSY, refund, status);
         }
-        if (history.lockOutLeft().isPositive() && !EvidenceRule.hasUnreadProof(refund)) {
+        if (history.lockOutLeft().isPositive() && !EvidenceApplier.hasUnreadProof(refund)) {
             return refused(Result.PAUSED, refund, status.withReason("paused: " + StopReason.LOCKED_OUT.word()));
         }
-        if (history.pause() != null && nextAction(refund) == NextAction.SEND) {
-            return refused(Result.PAUSED, refund, status.withReason("paused: " + history.pause()));
+        if (history.pauseReason() != null && nextAction(refund) == NextAction.SEND) {
+            return refused(Result.PAUSED, refund, status.withReason("paused: " + history.pauseReason()));
         }
         return hasAdmission ? null : refused(Result.QUEUED, refund, status);
     }
@@ -147,7 +147,7 @@ public final class Claims {
         String account = accounts.apply(refund.row.getProvider());
         return account == null
                 || (!account.equals(refund.row.getProviderAccount())
-                        && refund.now().isBefore(due.plus(WAIT_FOR_ITS_ACCOUNT)));
+                        && refund.now().isBefore(due.plus(MAX_WAIT_FOR_ACCOUNT)));
     }
 
     // A takeover always looks up: the previous holder may have sent the refund before it died.
@@ -157,10 +157,10 @@ public final class Claims {
 
     private ClaimAnswer grant(LockedRefund refund, UUID claimId) {
         RefundJobsRecord row = refund.row;
-        boolean takeover = refund.holder() != null;
+        boolean takeover = refund.currentFence() != null;
         if (takeover) {
-            Waits.afterClaim(refund);
-            refund.endClaim(Cause.TAKEN_OVER.word());
+            Waits.updateAfterClaim(refund);
+            refund.endClaim(TransitionCause.TAKEN_OVER.word());
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.TakenOver());
         }
         if (nextAction(refund) == NextAction.SEND) {
@@ -171,7 +171,7 @@ public final class Claims {
         row.setAttempt(row.getAttempt() + 1);
         row.setClaimId(claimId.toString());
         row.setLeaseUntil(refund.now().plus(holder.leases().apply(row.getProvider())));
-        Transitions.apply(refund, takeover ? Cause.TAKEN_OVER : Cause.CLAIMED, holder.worker(), row.getNextAction());
+        Transitions.apply(refund, takeover ? TransitionCause.TAKEN_OVER : TransitionCause.CLAIMED, holder.worker(), row.getNextAction());
         PlainSql.execute(
                 refund.sql,
                 "INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, worker) VALUES (?,"
@@ -186,11 +186,11 @@ public final class Claims {
     }
 
     private static ClaimAnswer claimed(LockedRefund refund) {
-        return new ClaimAnswer(Result.CLAIMED, refund.status(), refund.holder(), permits(refund));
+        return new ClaimAnswer(Result.CLAIMED, refund.status(), refund.currentFence(), permits(refund));
     }
 
     /** The number of this process's claims that have not ended. */
-    public int held() {
+    public int countOpenClaims() {
         return transactions.read(sql -> sql.fetchCount(
                 REFUND_ATTEMPTS, REFUND_ATTEMPTS.ENDED_AT.isNull(), REFUND_ATTEMPTS.WORKER.eq(holder.worker())));
     }

@@ -1,13 +1,13 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Backoff;
@@ -74,7 +74,7 @@ public final class FencedCalls {
      *
      * <p>After {@code ReadFirst} nothing is stored. Read the payment at the provider, and call this again with the answer.
      *
-     * @param read {@link PaymentRead#NONE} at first
+     * @param read {@link PaymentRead#NOT_READ} at first
      * @param readVersion as in the {@code ReadFirst} that asked for {@code read}
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
      * @throws IllegalStateException if the claim was granted for the other kind of call
@@ -98,11 +98,11 @@ public final class FencedCalls {
             if (claim.calledAt() != null) {
                 return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
             }
-            SendFacts facts = CallFacts.read(refund, contract(refund.row), beginWithin, read, readVersion);
-            Refused refusal = SendRules.stop(facts);
-            if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NONE)) {
+            SendFacts facts = SendFactsReader.read(refund, contract(refund.row), beginWithin, read, readVersion);
+            Refused refusal = SendRules.findStop(facts);
+            if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
-                        CallFacts.query(refund, facts.payment().unplaced()), refund.payment.row.getReadVersion()));
+                        SendFactsReader.paymentQuery(refund, facts.payment().refundWithoutPayment()), refund.payment.row.getReadVersion()));
             }
 
             if (refusal == null && kind == NextAction.SEND) {
@@ -110,12 +110,12 @@ public final class FencedCalls {
             }
             refund.claim.setCalledAt(refusal == null ? refund.now() : null);
             refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
-            refund.claim.setDetail(refusal == null ? null : Bounded.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH));
+            refund.claim.setDetail(refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH));
             var unanswered = read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null;
-            refund.claim.setRetryAfterMs(Backoff.askedFor(unanswered).toMillis());
+            refund.claim.setRetryAfterMs(Backoff.retryAfter(unanswered).toMillis());
             refund.update();
             if (refusal == null && kind == NextAction.SEND) {
-                Witnesses.witnessSend(sql, refund.history().database().epoch(), fence.claimId());
+                Witnesses.witnessSend(sql, refund.history().lostCommits().epoch(), fence.claimId());
             } else {
                 Transactions.skipHeartbeat(sql);
             }
@@ -136,16 +136,16 @@ public final class FencedCalls {
         long refused = refund.history().claims().stream()
                 .filter(claim -> claim.call().isDeclined())
                 .count();
-        return new Begun(refund.order(), new Sending(refund.now(), (int) refused));
+        return new Begun(refund.order(), new SendContext(refund.now(), (int) refused));
     }
 
     /**
      * At a provider without idempotency keys, derives this look-up's outcome from the payment's refunded total. Empty if the claim was
      * superseded, because another refund of the payment may then have changed the total.
      */
-    public Optional<CallResult> judge(Fence fence, long capturedMinor, RefundedTotal total) {
+    public Optional<CallResult> evaluateRefundedTotal(Fence fence, long capturedMinor, RefundedTotal total) {
         return transactions.write(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
-                .map(refund -> TotalLookUps.judge(
+                .map(refund -> RefundedTotalLookUps.evaluate(
                         refund,
                         capturedMinor,
                         total,
@@ -156,7 +156,7 @@ public final class FencedCalls {
     public @Nullable PaymentQuery paymentToRead(Fence fence) {
         return transactions
                 .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
-                        .map(refund -> CallFacts.query(refund, SendFacts.Unplaced.NONE)))
+                        .map(refund -> SendFactsReader.paymentQuery(refund, SendFacts.RefundWithoutPayment.NONE)))
                 .orElse(null);
     }
 
@@ -174,11 +174,11 @@ public final class FencedCalls {
             return new Refused(StopReason.REQUEST_ALTERED);
         }
         ProviderContract contract = Objects.requireNonNull(contract(refund.row));
-        if (contract.goesByDifference()) {
+        if (contract.looksUpByDifference()) {
             // Store the payment's refunded total before the send, for look-ups to compare with. Storing it also blocks
             // the payment's other refunds until this one has an outcome.
             RefundedTotal baseline =
-                    Objects.requireNonNull(((PaymentRead.Shown) read).total(), "the adapter must show the total");
+                    Objects.requireNonNull(((PaymentRead.Described) read).total(), "the adapter must show the total");
             refund.claim.setRefundedMinor(baseline.minor());
             refund.claim.setPaymentRead(baseline.evidence());
             refund.claim.setOnlyRefunder(contract.account().onlyRefunder());
@@ -189,34 +189,34 @@ public final class FencedCalls {
     }
 
     /** The effect of storing a call result. */
-    public enum Stored {
+    public enum StoreOutcome {
         /** The call's claim still holds the refund. */
         IN_TIME,
         /** The call's claim had already ended, so the result was applied like a webhook or any other evidence. */
         LATE,
         /** The same result was stored before. */
-        SEEN_BEFORE,
+        DUPLICATE,
         /** The database has lost the refund: see {@link #storeOrphan}. */
-        NO_REFUND
+        REFUND_LOST
     }
 
     /**
      * Stores a call result, however late: evidence is never fenced. Only for the execution that got {@code Begun}.
      * Idempotent, also after a {@link CommitUnknownException}.
      */
-    public Stored store(CallResult result) {
+    public StoreOutcome store(CallResult result) {
         try {
             return transactions.write(sql -> {
-                Stored stored = new CallResults(contracts).store(sql, result);
+                StoreOutcome stored = new CallResults(contracts).store(sql, result);
                 // No heartbeat is needed: nobody learns of this result before the claim's write, whose loss would be
                 // noticed.
-                if (stored == Stored.IN_TIME) {
+                if (stored == StoreOutcome.IN_TIME) {
                     Transactions.skipHeartbeat(sql);
                 }
                 return stored;
             });
         } catch (DuplicateKeyException duplicate) {
-            return Stored.SEEN_BEFORE;
+            return StoreOutcome.DUPLICATE;
         }
     }
 

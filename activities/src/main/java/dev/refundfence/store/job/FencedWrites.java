@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -15,7 +15,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.RefundPolicy;
@@ -80,9 +80,9 @@ public final class FencedWrites {
             if (taken instanceof DuplicateKeyException key && !key.isOn("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
-            Decision review = new Decision.Review(
+            Decision review = new Decision.ManualReview(
                     ReviewReason.AMBIGUOUS_LOOKUP,
-                    Decision.Why.because("the provider's refund belongs to another refund already"));
+                    Decision.Explanation.because("the provider's refund belongs to another refund already"));
             answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review));
         }
         transactions.report(new MetricEvent.WriteRequested(answer));
@@ -103,7 +103,7 @@ public final class FencedWrites {
         refund.row.setNotBefore(notBefore(refund, contract));
         Decision decision = policy.decide(refund, contract);
         if (RefundPolicy.endsDoubt(refund.facts(), contract)) {
-            refund.history().database().clear(refund.row);
+            refund.history().lostCommits().clearDoubt(refund.row);
         }
         String decided = apply(refund, decision, contract);
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decided));
@@ -142,8 +142,8 @@ public final class FencedWrites {
      */
     private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        List<Observation> observations = history.ofPresentKey();
-        if (observations.stream().anyMatch(observation -> !observation.verified())) {
+        List<Observation> observations = history.observationsOfCurrentKey();
+        if (observations.stream().anyMatch(observation -> !observation.isProof())) {
             Set<String> refuted = refund.sql
                     .select(OUTFLOWS.REFERENCE)
                     .from(OUTFLOWS)
@@ -151,7 +151,7 @@ public final class FencedWrites {
                     .and(OUTFLOWS.STATE.eq(Outflow.State.REVERSED.word()))
                     .fetchSet(OUTFLOWS.REFERENCE);
             observations = observations.stream()
-                    .filter(observation -> observation.verified() || !refuted.contains(observation.providerRefundId()))
+                    .filter(observation -> observation.isProof() || !refuted.contains(observation.providerRefundId()))
                     .toList();
         }
         ProviderOutcome current = history.lastOutcome();
@@ -185,8 +185,8 @@ public final class FencedWrites {
      * claim run early, the wait that it skipped still applies.
      */
     private static Instant earliestNextCall(LockedRefund refund, Duration wait) {
-        Duration skipped = EvidenceRule.hasUnreadProof(refund)
-                ? DatabaseClock.between(refund.now(), refund.row.original(REFUND_JOBS.NOT_BEFORE))
+        Duration skipped = EvidenceApplier.hasUnreadProof(refund)
+                ? DatabaseClock.timeLeft(refund.now(), refund.row.original(REFUND_JOBS.NOT_BEFORE))
                 : Duration.ZERO;
         Duration retryAfter = refund.history().claims().getLast().retryAfter();
         return refund.now().plus(Collections.max(List.of(wait, skipped, retryAfter)));
@@ -198,24 +198,24 @@ public final class FencedWrites {
 
         switch (decision) {
             case Decision.Complete(String providerRefundId) -> complete(refund, providerRefundId, contract);
-            case Decision.Reschedule(NextAction next, Duration after, Decision.Why why) -> {
+            case Decision.Reschedule(NextAction next, Duration after, Decision.Explanation why) -> {
                 row.setNextAction(next.word());
                 row.setNextRunAt(earliestNextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
                 setPendingReason(row, why);
                 updateWait(refund);
-                Transitions.apply(refund, Cause.RESCHEDULED, worker, next.word() + ": " + why.text());
+                Transitions.apply(refund, TransitionCause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
                 row.setFailureCode(failureCode(code));
-                Transitions.apply(refund, Cause.FAILED, worker, code);
+                Transitions.apply(refund, TransitionCause.FAILED, worker, code);
             }
-            case Decision.Review(ReviewReason reason, Decision.Why why) -> {
+            case Decision.ManualReview(ReviewReason reason, Decision.Explanation why) -> {
                 row.setReviewReason(reason.word());
                 boolean lacksFunds = reason == ReviewReason.INSUFFICIENT_BALANCE;
                 Waits.set(
-                        row, Waits.cause(reason), lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
+                        row, Waits.waitsForValue(reason), lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
                 setPendingReason(row, why);
-                Transitions.apply(refund, Cause.REVIEW, worker, why.text());
+                Transitions.apply(refund, TransitionCause.REVIEW, worker, why.text());
             }
         }
         return decision.text();
@@ -227,11 +227,11 @@ public final class FencedWrites {
      */
     private static void updateWait(LockedRefund refund) {
         if (!(refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending)) {
-            Waits.afterClaim(refund);
+            Waits.updateAfterClaim(refund);
         } else if (pending.awaitsFunds()) {
             Waits.set(refund.row, WaitingRefunds.TOP_UP, refund.history().lastSendClaimedAt());
         } else {
-            Waits.end(refund.row);
+            Waits.waitForProviderOnly(refund.row);
         }
     }
 
@@ -239,43 +239,43 @@ public final class FencedWrites {
         RefundJobsRecord row = refund.row;
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
-        Origin origin = origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal());
-        if (contract.goesByDifference() && !refund.history().hasAnsweredSend()) {
+        Origin origin = origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal());
+        if (contract.looksUpByDifference() && !refund.history().hasAnsweredSend()) {
             origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
         }
         // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
         // only a later read shows a refund that was not visible yet, or was cancelled.
-        boolean watched = contract.goesByDifference();
+        boolean watched = contract.looksUpByDifference();
         boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
         if (!mayBeReplayed
                 && !watched
                 && refund.outflows().isEmpty()
-                && LockedOutflow.tryToAddBooked(refund.payment, row, origin.source(), refund.now())) {
-            Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
+                && LockedOutflow.tryInsertBooked(refund.payment, row, origin.source(), refund.now())) {
+            Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
             return;
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
         // The refund may have become pending again while the success was on its way, so one more look-up follows.
         boolean mayBeOld = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
-        if (!outflow.learn(
+        if (!outflow.applyReport(
                 paid, mayBeOld ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin, row)) {
             throw new OutflowOfAnotherRefundException();
         }
         if (mayBeReplayed) {
-            outflow.askAgain(origin);
+            outflow.requestLookUp(origin);
         }
         if (watched) {
-            outflow.watch();
+            outflow.startPolling();
         }
         outflow.bookAs(row, refund.now());
         outflow.save();
 
-        Transitions.apply(refund, Cause.COMPLETED, worker, providerRefundId);
+        Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
 
         // The provider may have proven this refund's failure before its success reached us. It is then returned at
         // once.
-        EvidenceRule.returnIfUnpaid(refund, "failed");
+        EvidenceApplier.returnIfUnpaid(refund, "failed");
     }
 
     /**
@@ -299,13 +299,13 @@ public final class FencedWrites {
         // The policy fails a refund only when no send can still be executed, so this failure is the provider's last
         // word.
         if (decision instanceof Decision.Fail && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
-            applyToOutflow(refund, failed, origin(refund, Origin.Grade.CURRENT, contract.isFailureFinal()));
+            applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));
         }
     }
 
     private static void applyToOutflow(LockedRefund refund, ProviderOutcome outcome, Origin origin) {
         ReportedRefund reported = Objects.requireNonNull(ReportedRefund.of(outcome, Jobs.amount(refund.row)));
-        EvidenceRule.count(refund.sql, refund, reported, origin, outcome);
+        EvidenceApplier.applyReport(refund.sql, refund, reported, origin, outcome);
     }
 
     private static Origin origin(LockedRefund refund, Origin.Grade grade, boolean failureIsFinal) {
@@ -317,12 +317,12 @@ public final class FencedWrites {
      * The provider's failure code as it is stored. {@code paid_another_way} gets a prefix, because that code means an operator's decision.
      */
     static String failureCode(String code) {
-        return Bounded.text(
-                code.equals(Cause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, FAILURE_CODE_LENGTH);
+        return Truncate.text(
+                code.equals(TransitionCause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, FAILURE_CODE_LENGTH);
     }
 
-    private static void setPendingReason(RefundJobsRecord row, Decision.Why why) {
-        row.setPendingReason(Bounded.text(why.text(), PENDING_REASON_LENGTH));
+    private static void setPendingReason(RefundJobsRecord row, Decision.Explanation why) {
+        row.setPendingReason(Truncate.text(why.text(), PENDING_REASON_LENGTH));
         if (why.providerRefundId() != null) {
             row.setProviderRefundId(why.providerRefundId());
         }
@@ -336,7 +336,7 @@ public final class FencedWrites {
                 .and(REFUND_ATTEMPTS.ATTEMPT.eq(fence.attempt().number()))
                 .and(REFUND_ATTEMPTS.CLAIM_ID.eq(fence.claimId().toString()))
                 .fetchOne(REFUND_ATTEMPTS.ENDED_AS);
-        if (endedAs == null || endedAs.equals(Cause.TAKEN_OVER.word())) {
+        if (endedAs == null || endedAs.equals(TransitionCause.TAKEN_OVER.word())) {
             return WriteAnswer.SUPERSEDED;
         }
         return new WriteAnswer(

@@ -6,14 +6,14 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.review.Resolution;
@@ -27,7 +27,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets and lifts holds ({@link SendRules#hold}). A held refund is {@code ready} without a due time, and waits for something like an
+ * Sets and lifts holds ({@link SendRules#findHold}). A held refund is {@code ready} without a due time, and waits for something like an
  * approval or the end of a dispute. A hold only saves useless claims: the check before each send would refuse the refund anyway.
  * Thread-safe.
  */
@@ -35,13 +35,13 @@ public final class Holds {
 
     private final Transactions transactions;
     private final WaitingRefunds.Scan heldRefunds =
-            new WaitingRefunds.Scan(group -> group.waitsFor().startsWith(WaitingRefunds.HELD));
+            new WaitingRefunds.Scan(group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX));
 
     public Holds(Transactions transactions) {
         this.transactions = transactions;
     }
 
-    /** Whether the refund needs an approval and has none for its present {@link #digest}: neither its own, nor its batch's. */
+    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: neither its own, nor its batch's. */
     public static boolean lacksApproval(LockedRefund refund) {
         return lacksApproval(refund.sql, refund.row, refund.payment.row);
     }
@@ -49,16 +49,16 @@ public final class Holds {
     /** As {@link #lacksApproval(LockedRefund)}, for a refund that need not be locked. */
     public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         return row.getApprovalRequired()
-                && !digest(row, payment.getProviderPaymentId()).equals(row.getApprovedDigest())
+                && !approvalDigest(row, payment.getProviderPaymentId()).equals(row.getApprovedDigest())
                 && !sql.fetchExists(
                         REVIEW_RESOLUTIONS,
                         REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
-                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest(row, payment.getProviderPaymentId())),
-                        Balances.IS_APPROVED_SEND);
+                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(approvalDigest(row, payment.getProviderPaymentId())),
+                        PaymentTables.IS_APPROVED_SEND);
     }
 
     /** The SHA-256, in hexadecimal digits, of everything that says what is paid to whom. A new provider key needs no new approval. */
-    public static String digest(RefundJobsRecord row, String providerPaymentId) {
+    public static String approvalDigest(RefundJobsRecord row, String providerPaymentId) {
         // No field can contain a NUL, so different refunds give different text.
         return Sha256.hex(String.join(
                 "\0",
@@ -76,7 +76,7 @@ public final class Holds {
     public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
         row.setApprovalRequired(true);
         row.setRequestedBy(requestedBy);
-        setHold(row, Hold.APPROVAL, row.getCreatedAt());
+        setHold(row, HoldReason.APPROVAL, row.getCreatedAt());
         // Start a workflow although no call is due, so that the refund shows in Temporal's UI.
         row.setLane(Lane.NO_CALL.word());
         row.setWakeAt(row.getCreatedAt());
@@ -85,7 +85,7 @@ public final class Holds {
     /** Stores the proposal to send this refund, for an approver to accept or reject, unless the same proposal is already waiting. */
     public static void proposeSend(LockedPayment payment, RefundJobsRecord refund) {
         String providerPaymentId = payment.row.getProviderPaymentId();
-        String digest = digest(refund, providerPaymentId);
+        String digest = approvalDigest(refund, providerPaymentId);
         if (payment.sql.fetchExists(
                 REVIEW_RESOLUTIONS,
                 REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()),
@@ -117,17 +117,17 @@ public final class Holds {
         if (refund.state() != RefundState.READY) {
             return false;
         }
-        Hold hold = requiredHold(refund);
-        if (hold == Hold.APPROVAL) {
+        HoldReason hold = requiredHold(refund);
+        if (hold == HoldReason.APPROVAL) {
             proposeSend(refund.payment, row);
         }
         if (hold == Waits.hold(row)) {
             return false;
         }
         if (hold == null) {
-            Waits.end(row);
+            Waits.waitForProviderOnly(row);
             row.setPendingReason(null);
-            row.setNextRunAt(refund.now().plus(DatabaseClock.between(refund.now(), row.getNotBefore())));
+            row.setNextRunAt(refund.now().plus(DatabaseClock.timeLeft(refund.now(), row.getNotBefore())));
         } else {
             setHold(row, hold, refund.now());
         }
@@ -135,19 +135,19 @@ public final class Holds {
         return true;
     }
 
-    private static void setHold(RefundJobsRecord row, Hold hold, Instant now) {
-        Waits.set(row, Waits.cause(hold), hold == Hold.APPROVAL ? row.getCreatedAt() : now);
+    private static void setHold(RefundJobsRecord row, HoldReason hold, Instant now) {
+        Waits.set(row, Waits.waitsForValue(hold), hold == HoldReason.APPROVAL ? row.getCreatedAt() : now);
         row.setPendingReason(hold.text());
         row.setNextRunAt(null);
     }
 
-    private static @Nullable Hold requiredHold(LockedRefund refund) {
+    private static @Nullable HoldReason requiredHold(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (NextAction.of(row.getNextAction()) != NextAction.SEND) {
             return null;
         }
         if (SendRules.isHeldForWebhookGap(refund.facts())) {
-            return Hold.WEBHOOK_GAP;
+            return HoldReason.WEBHOOK_GAP;
         }
         // A refund with a requested cancel is not held, because only a claim can complete the cancel.
         if (refund.history().isCancelRequested()) {
@@ -157,7 +157,7 @@ public final class Holds {
         boolean disputed = Disputes.isDisputed(refund.payment.row);
         // This runs for every claim, so the payment's books are read only if a hold is possible.
         return lacksApproval || disputed || refund.history().hasOtherRefunds()
-                ? SendRules.hold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
+                ? SendRules.findHold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
                 : null;
     }
 
@@ -184,8 +184,8 @@ public final class Holds {
      * have lifted. Each call continues where the last one ended, and takes at most {@code limit} refunds per kind of hold and provider.
      * Returns the ids of the refunds that changed.
      */
-    public List<Long> liftLeftOver(int limit) {
-        Condition isForGap = REFUND_JOBS.WAITS_FOR.eq(Waits.cause(Hold.WEBHOOK_GAP));
+    public List<Long> liftAfterFailover(int limit) {
+        Condition isForGap = REFUND_JOBS.WAITS_FOR.eq(Waits.waitsForValue(HoldReason.WEBHOOK_GAP));
         Condition isLeftOver = DSL.or(
                 isForGap.andNot(LostCommits.hasWebhookGap(REFUND_JOBS.PROVIDER)),
                 LostCommits.IS_IN_DOUBT.andNot(isForGap));

@@ -38,7 +38,7 @@ public final class Jobs {
 
     private Jobs() {}
 
-    public static Condition is(RefundKey key) {
+    public static Condition hasKey(RefundKey key) {
         return REFUND_JOBS
                 .SCOPE
                 .eq(key.scope().value())
@@ -46,7 +46,7 @@ public final class Jobs {
     }
 
     public static @Nullable RefundJobsRecord find(DSLContext sql, RefundKey key) {
-        return sql.fetchOne(REFUND_JOBS, is(key));
+        return sql.fetchOne(REFUND_JOBS, hasKey(key));
     }
 
     /** The caller's refunds under any of these operation keys, by key. */
@@ -127,7 +127,7 @@ public final class Jobs {
                 RefundState.of(row.getState()),
                 NextAction.of(row.getNextAction()),
                 new Attempt(row.getAttempt()),
-                due == null ? null : DatabaseClock.between(now, due),
+                due == null ? null : DatabaseClock.timeLeft(now, due),
                 row.getFailureCode() == null ? reason : row.getFailureCode(),
                 row.getProviderRefundId(),
                 row.getBatchId());

@@ -23,7 +23,7 @@ final class KeyRenewal {
         RefundJobsRecord row = refund.row;
         if (isUsedUp(refund) && !mayBePaid(refund)) {
             row.setProviderKey(new ProviderKey(row.getProviderKey()).next().value());
-            row.setKeyRenewedAfter(row.getAttempt());
+            row.setKeyRenewedAfterAttempt(row.getAttempt());
             row.setSentRequest(null);
             row.setProviderRefundId(null);
         }
@@ -31,9 +31,9 @@ final class KeyRenewal {
 
     private static boolean isUsedUp(LockedRefund refund) {
         RefundHistory history = refund.history();
-        return history.hasFailedForNow()
+        return history.hasRetryableFailure()
                 || (history.facts().everySendWasDeclined()
-                        && history.ofPresentKey().stream()
+                        && history.observationsOfCurrentKey().stream()
                                 .anyMatch(reply -> reply.outcome() instanceof ProviderOutcome.Declined declined
                                         && declined.replayed()));
     }

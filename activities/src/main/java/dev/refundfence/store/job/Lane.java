@@ -38,14 +38,14 @@ public enum Lane implements Worded {
     /** The lane for the refund's next claim. */
     static Lane next(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (Jobs.dueAt(row) == null || EvidenceRule.hasUnreadProof(refund)) {
+        if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnreadProof(refund)) {
             return NO_CALL;
         }
-        if (refund.holder() != null) {
+        if (refund.currentFence() != null) {
             return LOOK_UP;
         }
         if (NextAction.of(row.getNextAction()) == NextAction.SEND) {
-            if (refund.history().mayPresentKeyHavePaid()) {
+            if (refund.history().mayCurrentKeyHavePaid()) {
                 return RESEND;
             }
             return row.getBulk() && !row.getCancelRequested() ? BULK : SINGLE;

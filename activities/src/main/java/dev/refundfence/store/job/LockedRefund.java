@@ -99,7 +99,7 @@ public final class LockedRefund {
     // waited for the lock.
     private static @Nullable LockedRefund lock(
             DSLContext sql, String where, List<Object> keyValues, @Nullable Fence fence) {
-        if (!LockedPayment.takeFirstLock(sql)) {
+        if (!LockedPayment.noteLockAndMayWait(sql)) {
             PlainSql.query(
                     sql,
                     "SELECT scope, payment_id FROM refund_jobs WHERE " + where,
@@ -114,7 +114,7 @@ public final class LockedRefund {
                 sql,
                 LOCK_SQL.formatted(where, fence == null ? "" : " WHERE attempt = ? AND claim_id = ?"),
                 rows -> {
-                    LockedPayment payment = LockedPayment.of(sql, rows);
+                    LockedPayment payment = LockedPayment.fromLockedRow(sql, rows);
                     return new LockedRefund(
                             payment, PlainSql.fill(new RefundJobsRecord(), rows, payment.row.size() + 1));
                 },
@@ -128,7 +128,7 @@ public final class LockedRefund {
         if (history == null) {
             history = RefundHistory.read(sql, row);
             if (!history.hasOtherRefunds() && !history.hasOutflows()) {
-                payment.hasOnly(history.inBooks(row.original()));
+                payment.preloadOnlyRefund(history.asBooksEntry(row.original()));
             }
         }
         return history;
@@ -148,7 +148,7 @@ public final class LockedRefund {
     /** The movements of money that are attributed to this refund, including failed ones. */
     List<Outflow> outflows() {
         return books().outflows().stream()
-                .filter(outflow -> row.getId().equals(outflow.pays()))
+                .filter(outflow -> row.getId().equals(outflow.paysRefundId()))
                 .toList();
     }
 
@@ -166,7 +166,7 @@ public final class LockedRefund {
 
     /** The fence of the claim that holds the refund; null if none does. */
     @Nullable
-    Fence holder() {
+    Fence currentFence() {
         return row.getClaimId() == null
                 ? null
                 : new Fence(row.getId(), new Attempt(row.getAttempt()), UUID.fromString(row.getClaimId()));
@@ -196,7 +196,7 @@ public final class LockedRefund {
      * Notes that the refund's workflow is reading the row, so that the dispatcher need not wake it. Ends any admission. An update must
      * follow.
      */
-    void answerWakeUp() {
+    void acknowledgeWakeUp() {
         isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
         // If the refund is claimed, the claim may belong to a run that this one has replaced. Nothing else would tell
@@ -228,7 +228,7 @@ public final class LockedRefund {
             if (!isLockedByItsWorkflow && (row.touched(REFUND_JOBS.STATE) || row.touched(REFUND_JOBS.WAITS_FOR))) {
                 row.setWakeAt(now());
             }
-        } else if (holder() == null) {
+        } else if (currentFence() == null) {
             row.setWakeAt(null);
         }
     }

@@ -1,12 +1,12 @@
 package dev.refundfence.store.job;
 
-import static dev.refundfence.schema.Tables.CLOSED_GAPS;
+import static dev.refundfence.schema.Tables.CLOSED_WEBHOOK_GAPS;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.rules.DatabaseTrust;
-import dev.refundfence.rules.DatabaseTrust.Check;
-import dev.refundfence.rules.Doubt;
+import dev.refundfence.rules.DatabaseTrust.LossCheck;
+import dev.refundfence.rules.FailoverDoubt;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.Witnesses;
 import java.sql.ResultSet;
@@ -21,13 +21,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failover or a restore may have lost, as recorded in {@code database_identity} and {@code closed_gaps}, whose comments in the
+ * What a failover or a restore may have lost, as recorded in {@code database_identity} and {@code closed_webhook_gaps}, whose comments in the
  * schema explain the fields. {@link #trust} derives what that means for one refund (docs/explanation/failover.md).
  *
  * @param idCorrectedAt when the provider's id of the refund's payment was last corrected; null if never
  */
 public record LostCommits(
-        Check check,
+        LossCheck check,
         boolean unadopted,
         long epoch,
         long closedEpoch,
@@ -38,16 +38,16 @@ public record LostCommits(
         @Nullable Instant doubtUntil,
         @Nullable Instant idCorrectedAt) {
 
-    /** The columns that {@link #of} reads. Their SQL parameters are {@link Witnesses#values}. */
+    /** The columns that {@link #fromRow} reads. Their SQL parameters are {@link Witnesses#presenceParameters}. */
     static final String COLUMNS = "(i.unadopted OR i.server <> " + Witnesses.SERVER + " OR NOT " + Witnesses.ARE_PRESENT
             + ") AS database_changed, " + Witnesses.SERVER_START
             + " AS server_start, i.unadopted, i.epoch, g.closed_epoch,"
-            + " i.lost_from, i.lost_until, i.old_before, i.doubt_until, p.id_corrected_at,\n";
+            + " i.lost_from, i.lost_until, i.cancels_lost_until, i.doubt_until, p.id_corrected_at,\n";
 
     /** Selects the refunds whose send may be among the commits that were lost in the last failover or restore. */
     static final Condition IS_IN_DOUBT = DSL.exists(DSL.selectOne()
             .from(DATABASE_IDENTITY)
-            .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.CLEARED_EPOCH))
+            .where(DATABASE_IDENTITY.EPOCH.gt(REFUND_JOBS.DOUBT_CLEARED_EPOCH))
             .and(DATABASE_IDENTITY
                     .DOUBT_UNTIL
                     .gt(REFUND_JOBS.CREATED_AT)
@@ -56,7 +56,7 @@ public record LostCommits(
     /** Whether a failover may have lost webhooks of that provider, and operators have not accepted that gap yet. */
     public static Condition hasWebhookGap(Field<String> provider) {
         Field<Long> closed = DSL.field(
-                DSL.select(CLOSED_GAPS.CLOSED_EPOCH).from(CLOSED_GAPS).where(CLOSED_GAPS.PROVIDER.eq(provider)));
+                DSL.select(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH).from(CLOSED_WEBHOOK_GAPS).where(CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider)));
         return DSL.exists(DSL.selectOne()
                 .from(DATABASE_IDENTITY)
                 .where(
@@ -74,7 +74,7 @@ public record LostCommits(
                         DATABASE_IDENTITY.SERVER.ne(DSL.field(Witnesses.SERVER, String.class))));
     }
 
-    static LostCommits of(ResultSet row, Witnesses witnesses) throws SQLException {
+    static LostCommits fromRow(ResultSet row, Witnesses witnesses) throws SQLException {
         return new LostCommits(
                 check(row, witnesses),
                 row.getBoolean("unadopted"),
@@ -82,33 +82,33 @@ public record LostCommits(
                 row.getLong("closed_epoch"),
                 RefundHistory.timeOrNull(row, "lost_from"),
                 RefundHistory.timeOrNull(row, "lost_until"),
-                RefundHistory.timeOrNull(row, "old_before"),
+                RefundHistory.timeOrNull(row, "cancels_lost_until"),
                 RefundHistory.timeOrNull(row, "doubt_until"),
                 RefundHistory.timeOrNull(row, "id_corrected_at"));
     }
 
     // This instance's permission to send (its lease) is checked after the statement has read the database's time. So if
     // the check passes, the time that is recorded for the send lies within the lease.
-    private static Check check(ResultSet row, Witnesses witnesses) throws SQLException {
+    private static LossCheck check(ResultSet row, Witnesses witnesses) throws SQLException {
         if (row.getBoolean("database_changed")) {
-            return Check.FAILED;
+            return LossCheck.FAILED;
         }
-        if (witnesses.awaitsChecks(row.getLong("server_start"))) {
-            return Check.RESTARTED;
+        if (witnesses.hasUncheckedRestart(row.getLong("server_start"))) {
+            return LossCheck.RESTARTED;
         }
-        return witnesses.holdsLease() ? Check.PASSED : Check.OVERDUE;
+        return witnesses.holdsLease() ? LossCheck.PASSED : LossCheck.OVERDUE;
     }
 
     /** {@code keySentAt}: the first recorded send under the key that the next send would carry, or null. */
     DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
         // Until an operator adopts this database, instances on the old server may still be sending.
-        Doubt doubt = unadopted ? new Doubt(lostFrom, now, true) : doubt(job);
+        FailoverDoubt doubt = unadopted ? new FailoverDoubt(lostFrom, now, true) : doubt(job);
         if (lostUntil == null) {
             return new DatabaseTrust(check, false, doubt, null, null);
         }
         DatabaseTrust.LostKeys keys = null;
         Instant firstSentAt = job.getFirstSentAt();
-        if (firstSentAt != null && (doubt != null || job.getClearedEpoch() > 0)) {
+        if (firstSentAt != null && (doubt != null || job.getDoubtClearedEpoch() > 0)) {
             // lostFrom may not cover an earlier loss, whose keys can be as old as the refund's first send.
             boolean hasEarlierLoss = epoch > 1 || unadopted;
             keys = new DatabaseTrust.LostKeys(
@@ -126,8 +126,8 @@ public record LostCommits(
     // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it
     // may repeat a request that was lost together with its send, and every line of a batch that was uploaded before the
     // loss.
-    private @Nullable Doubt doubt(RefundJobsRecord job) {
-        if (lostUntil == null || epoch <= job.getClearedEpoch()) {
+    private @Nullable FailoverDoubt doubt(RefundJobsRecord job) {
+        if (lostUntil == null || epoch <= job.getDoubtClearedEpoch()) {
             return null;
         }
         boolean isOfOldBatch =
@@ -135,7 +135,7 @@ public record LostCommits(
         if (!isOfOldBatch && !job.getCreatedAt().isBefore(doubtUntil)) {
             return null;
         }
-        return new Doubt(lostFrom, lostUntil, (wasAcceptedBeforeLoss(job) || mayHaveUsedAnotherId()) && !job.getCancelRequested());
+        return new FailoverDoubt(lostFrom, lostUntil, (wasAcceptedBeforeLoss(job) || mayHaveUsedAnotherId()) && !job.getCancelRequested());
     }
 
     // Example: a lost send has paid pi_12, and the caller then corrects the id to pi_21. No look-up there finds it.
@@ -147,16 +147,16 @@ public record LostCommits(
         return job.getCreatedAt().isBefore(oldBefore);
     }
 
-    /** Undoes {@link #clear} after a correction of the payment's id, because a lost send was looked for only under the old id. */
-    public static void doubtAgain(LockedRefund refund) {
-        if (refund.row.getClearedEpoch() > 0) {
-            refund.row.setClearedEpoch(0L);
+    /** Undoes {@link #clearDoubt} after a correction of the payment's id, because a lost send was looked for only under the old id. */
+    public static void reopenDoubt(LockedRefund refund) {
+        if (refund.row.getDoubtClearedEpoch() > 0) {
+            refund.row.setDoubtClearedEpoch(0L);
             refund.update();
         }
     }
 
     /** Records that no send of the refund was lost in any failover so far. The row must be locked, and updated afterwards. */
-    public void clear(RefundJobsRecord job) {
-        job.setClearedEpoch(epoch);
+    public void clearDoubt(RefundJobsRecord job) {
+        job.setDoubtClearedEpoch(epoch);
     }
 }

@@ -7,7 +7,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class LowBalances {
 
     private static final List<String> LOW_BALANCE_WAITS =
-            List.of(WaitingRefunds.TOP_UP, Waits.cause(ReviewReason.INSUFFICIENT_BALANCE));
+            List.of(WaitingRefunds.TOP_UP, Waits.waitsForValue(ReviewReason.INSUFFICIENT_BALANCE));
 
     // A refund with a waiting proposal stays in review, because the proposal may end it or pay it in another way.
     private static final Condition IS_REFUSED = REFUND_JOBS
@@ -79,14 +79,14 @@ public final class LowBalances {
     /** The exact sums by provider and currency; empty if no refund waits. Reads every refund that waits for a top-up, and no other. */
     public List<LowBalance> list() {
         return transactions.read(sql ->
-                sum(sql, WaitingRefunds.oldest(sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
+                sum(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
     }
 
     /**
-     * As {@link #list}, but cheap enough for a metric: counts at most {@link WaitingRefunds#MOST} refunds per provider and kind of wait.
+     * As {@link #list}, but cheap enough for a metric: counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
      */
-    public static List<LowBalance> atLeast(DSLContext sql) {
-        return sum(sql, WaitingRefunds.oldest(sql, LowBalances::waitsForTopUp));
+    public static List<LowBalance> listCapped(DSLContext sql) {
+        return sum(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));
     }
 
     private static List<LowBalance> sum(DSLContext sql, Select<Record1<Long>> refunds) {
@@ -96,7 +96,7 @@ public final class LowBalances {
                         DSL.count(),
                         DSL.sum(REFUND_JOBS.AMOUNT_MINOR),
                         DSL.min(REFUND_JOBS.WAITING_SINCE))
-                .from(WaitingRefunds.rows(refunds))
+                .from(WaitingRefunds.joinRefunds(refunds))
                 .where(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
                 .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
                 .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
@@ -105,7 +105,7 @@ public final class LowBalances {
     }
 
     /** A provider that lacked the balance for a send of this batch after {@code since}, and has had no top-up since; null if none. */
-    public static @Nullable String providerOf(DSLContext sql, long batchId, Instant since) {
+    public static @Nullable String providerLackingBalance(DSLContext sql, long batchId, Instant since) {
         return sql.select(REFUND_JOBS.PROVIDER)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .leftJoin(PROVIDER_CONTROLS)
@@ -149,7 +149,7 @@ public final class LowBalances {
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             row.setNextAction(NextAction.SEND.word());
             row.setPendingReason("the balance was topped up");
-            Transitions.apply(refund, Cause.SEND_AGAIN, operator, "send: the balance was topped up");
+            Transitions.apply(refund, TransitionCause.SEND_AGAIN, operator, "send: the balance was topped up");
         } else {
             refund.update();
         }

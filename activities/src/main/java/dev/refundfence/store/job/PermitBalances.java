@@ -39,12 +39,12 @@ public final class PermitBalances {
         } finally {
             Permits left = prepaid.get();
             prepaid.remove();
-            giveBack(left == null ? permits : left);
+            returnPermits(left == null ? permits : left);
         }
     }
 
     /** Returns permits that no request will use. */
-    public void giveBack(Permits permits) {
+    public void returnPermits(Permits permits) {
         add(permits.provider(), permits.count());
     }
 
@@ -59,7 +59,7 @@ public final class PermitBalances {
     }
 
     /** Negative if this instance has made more requests than it had permits. */
-    double of(String provider) {
+    double balanceOf(String provider) {
         return balances.getOrDefault(provider, 0.0);
     }
 

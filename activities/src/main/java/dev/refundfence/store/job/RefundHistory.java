@@ -6,7 +6,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendRules;
@@ -19,7 +19,7 @@ import dev.refundfence.store.evidence.EvidenceFold;
 import dev.refundfence.store.evidence.Observation;
 import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.evidence.OutcomeColumns;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -45,31 +45,31 @@ import org.jspecify.annotations.Nullable;
  * @param now the database's time
  * @param hasOtherRefunds whether the payment has other refunds that the rules must read one by one (column {@code summed} is false)
  * @param hasOutflows whether the payment has an outflow that pays this refund or none
- * @param hasUnplacedAlike whether a refund of this or an unknown amount was reported without its payment ({@link UnplacedRefunds})
+ * @param hasSimilarRefundWithoutPayment whether a refund of this or an unknown amount was reported without its payment ({@link RefundsWithoutPayment})
  * @param providerPause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
  * @param lockedUntil the end of the provider's latest lock-out; null if it never had one
- * @param database what a failover or a restore may have lost
+ * @param lostCommits what a failover or a restore may have lost
  * @param claims oldest first
- * @param ofEarlierKeys the observations that were stored under a provider key which {@link KeyRenewal} has replaced since
+ * @param observationsOfEarlierKeys the observations that were stored under a provider key which {@link KeyRenewal} has replaced since
  * @param unread the observations that no write has evaluated, each with the time since when; updated by
- *     {@link EvidenceRule}
+ *     {@link EvidenceApplier}
  */
 public record RefundHistory(
         RefundJobsRecord row,
         Instant now,
         boolean hasOtherRefunds,
         boolean hasOutflows,
-        boolean hasUnplacedAlike,
+        boolean hasSimilarRefundWithoutPayment,
         @Nullable String providerPause,
-        BatchGate batch,
+        BatchGate batchGate,
         @Nullable Instant pauseChangedAt,
 
         @Nullable Instant lockedUntil,
-        LostCommits database,
+        LostCommits lostCommits,
         List<Claim> claims,
         List<Observation> observations,
-        List<Observation> ofEarlierKeys,
+        List<Observation> observationsOfEarlierKeys,
         Map<Observation, Instant> unread) {
 
     // One row for each claim and each observation.
@@ -91,7 +91,7 @@ public record RefundHistory(
             FROM payments p
             LEFT JOIN provider_controls s ON s.provider = p.provider
             LEFT JOIN database_identity i ON i.id = 1
-            LEFT JOIN closed_gaps g ON g.provider = p.provider
+            LEFT JOIN closed_webhook_gaps g ON g.provider = p.provider
             LEFT JOIN batches b ON b.id = ?
             LEFT JOIN (SELECT job_id, attempt, NULL AS observation FROM refund_attempts WHERE job_id = ?
                 UNION ALL SELECT job_id, NULL, id FROM provider_observations WHERE job_id = ?
@@ -132,7 +132,7 @@ public record RefundHistory(
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         long id = job.getId();
         Witnesses witnesses = Transactions.of(sql).witnesses();
-        List<Object> values = new ArrayList<>(witnesses.values());
+        List<Object> values = new ArrayList<>(witnesses.presenceParameters());
         long batchId = Objects.requireNonNullElse(job.getBatchId(), 0L);
         values.addAll(List.of(id, id, job.getAmountMinor(), batchId, id, id, id, job.getScope(), job.getPaymentId()));
         RefundHistory history = PlainSql.query(sql, QUERY, rows -> fromRows(rows, witnesses, job), values.toArray());
@@ -155,7 +155,7 @@ public record RefundHistory(
                 Worded.parse(BatchGate.class, rows.getString("batch")),
                 timeOrNull(rows, "changed_at"),
                 timeOrNull(rows, "locked_until"),
-                LostCommits.of(rows, witnesses),
+                LostCommits.fromRow(rows, witnesses),
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
@@ -168,8 +168,8 @@ public record RefundHistory(
             } else if (rows.getString("outcome") != null) {
                 history.observations.add(observation(rows));
                 String key = rows.getString("provider_key");
-                if (job.getKeyRenewedAfter() > 0 && key != null && !key.equals(job.getProviderKey())) {
-                    history.ofEarlierKeys.add(history.observations.getLast());
+                if (job.getKeyRenewedAfterAttempt() > 0 && key != null && !key.equals(job.getProviderKey())) {
+                    history.observationsOfEarlierKeys.add(history.observations.getLast());
                 }
                 replies.put(rows.getString("dedup_key"), rows.getString("outcome"));
                 Instant since = timeOrNull(rows, "since");
@@ -199,7 +199,7 @@ public record RefundHistory(
                 row.getString("detail"),
                 Duration.ofMillis(row.getLong("retry_after_ms")),
                 row.getObject("refunded_minor") != null,
-                Cause.REVIEW.word().equals(row.getString("ended_as")));
+                TransitionCause.REVIEW.word().equals(row.getString("ended_as")));
     }
 
     private static Observation observation(ResultSet row) throws SQLException {
@@ -219,11 +219,11 @@ public record RefundHistory(
 
     /** Why the refund's next send is paused, by its provider's controls or by its batch; null if it is not. */
     @Nullable
-    String pause() {
+    String pauseReason() {
         if (providerPause != null || row.getCancelRequested()) {
             return providerPause;
         }
-        if (batch == BatchGate.PAUSED && !mayPresentKeyHavePaid()) {
+        if (batchGate == BatchGate.PAUSED && !mayCurrentKeyHavePaid()) {
             return "batch " + row.getBatchId() + " is paused";
         }
         // An unsent refund of a cancelled batch waits here until its next claim closes it. If a failover may have
@@ -237,7 +237,7 @@ public record RefundHistory(
 
     /** Whether the refund must end unpaid as soon as that is safe: by its own cancel, or by its batch's unless a send may have paid. */
     boolean isCancelRequested() {
-        return row.getCancelRequested() || (batch == BatchGate.CANCELLED && !mayPresentKeyHavePaid());
+        return row.getCancelRequested() || (batchGate == BatchGate.CANCELLED && !mayCurrentKeyHavePaid());
     }
 
     /** The observation with this id. It must have been stored before this history was read. */
@@ -260,9 +260,9 @@ public record RefundHistory(
     public RefundFacts facts() {
         List<RefundFacts.Call> calls = claims.stream()
                 .map(Claim::call)
-                .filter(call -> call.attempt().number() > row.getKeyRenewedAfter())
+                .filter(call -> call.attempt().number() > row.getKeyRenewedAfterAttempt())
                 .toList();
-        Instant firstSentAt = row.getKeyRenewedAfter() == 0
+        Instant firstSentAt = row.getKeyRenewedAfterAttempt() == 0
                 ? row.getFirstSentAt()
                 : calls.stream()
                         .filter(call -> call.kind() == NextAction.SEND)
@@ -275,21 +275,21 @@ public record RefundHistory(
                 calls,
                 pauseChangedAt,
                 // The next send replaces a key whose refund has failed.
-                database.trust(row, () -> hasFailedForNow() ? null : firstSentAt, now),
+                lostCommits.trust(row, () -> hasRetryableFailure() ? null : firstSentAt, now),
                 lockedUntil,
-                Waits.ofStoppedCalls(row));
+                Waits.stoppedCallsWait(row));
     }
 
     /**
      * The refund as an entry of {@link PaymentBooks}. Leaves out what an approver was shown and the time of its unanswered sends, which no
      * rule reads while the payment {@linkplain PaymentBooks#isPlain has only ordinary refunds}.
      */
-    PaymentBooks.Refund inBooks(RefundJobsRecord job) {
-        return Balances.refund(job, null, job.getFirstSentAt() != null && !maySendHavePaid(), tookTurn(), null);
+    PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
+        return PaymentTables.toRefund(job, null, job.getFirstSentAt() != null && !maySendHavePaid(), wasSentWithoutKey(), null);
     }
 
     /** Whether the refund was sent to a provider without idempotency keys, where it blocks the payment's other refunds while it is open. */
-    boolean tookTurn() {
+    boolean wasSentWithoutKey() {
         return claims.stream().anyMatch(claim -> claim.call().kind() == NextAction.SEND && claim.hasTotal());
     }
 
@@ -298,33 +298,33 @@ public record RefundHistory(
     }
 
     /** The observations without the refusals of earlier provider keys, and without any report of a refund that failed under such a key. */
-    List<Observation> ofPresentKey() {
+    List<Observation> observationsOfCurrentKey() {
         Set<String> failed = failedUnderEarlierKeys();
         return observations.stream()
                 .filter(seen -> !failed.contains(seen.providerRefundId()))
-                .filter(seen -> !(seen.outcome() instanceof ProviderOutcome.Declined && ofEarlierKeys.contains(seen)))
+                .filter(seen -> !(seen.outcome() instanceof ProviderOutcome.Declined && observationsOfEarlierKeys.contains(seen)))
                 .toList();
     }
 
     /** The provider's ids of the refunds that are proven to have failed under earlier provider keys. */
     Set<String> failedUnderEarlierKeys() {
-        return ofEarlierKeys.stream()
-                .filter(earlier -> earlier.verified() && earlier.outcome() instanceof ProviderOutcome.Failed)
+        return observationsOfEarlierKeys.stream()
+                .filter(earlier -> earlier.isProof() && earlier.outcome() instanceof ProviderOutcome.Failed)
                 .map(Observation::providerRefundId)
                 .collect(Collectors.toSet());
     }
 
     /** Whether the provider has proven that its refund under the present key has failed, for a reason that allows another send. */
-    public boolean hasFailedForNow() {
-        return EvidenceFold.fold(ofPresentKey(), ProviderOutcome.Unknown.NO_WAY, true)
+    public boolean hasRetryableFailure() {
+        return EvidenceFold.fold(observationsOfCurrentKey(), ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, true)
                         instanceof ProviderOutcome.Failed failed
                 && failed.reviewReason() != null;
     }
 
     /** The review reason of the provider's newest refusal, under any key; null if that refusal is final or there is none. */
-    public @Nullable ReviewReason lastRefusal() {
+    public @Nullable ReviewReason lastRefusalReason() {
         return observations.stream()
-                .filter(Observation::verified)
+                .filter(Observation::isProof)
                 .filter(seen -> seen.outcome() instanceof ProviderOutcome.Declined
                         || seen.outcome() instanceof ProviderOutcome.Failed)
                 .max(Comparator.comparingLong(Observation::id))
@@ -345,7 +345,7 @@ public record RefundHistory(
 
     /** How much longer the provider refuses all our calls because we called too often; zero if it does not. */
     Duration lockOutLeft() {
-        return DatabaseClock.between(now, lockedUntil);
+        return DatabaseClock.timeLeft(now, lockedUntil);
     }
 
     /** Whether the provider may have carried out one of our sends. */
@@ -354,8 +354,8 @@ public record RefundHistory(
     }
 
     /** Whether a send under the refund's present key is neither declined nor proven failed. */
-    boolean mayPresentKeyHavePaid() {
-        return !facts().undeclinedSends().isEmpty() && !hasFailedForNow();
+    boolean mayCurrentKeyHavePaid() {
+        return !facts().undeclinedSends().isEmpty() && !hasRetryableFailure();
     }
 
     /** Whether the provider has replied to a send that it has made or accepted the refund. */

@@ -1,8 +1,8 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -12,8 +12,8 @@ import dev.refundfence.store.database.MetricEvent;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
-import dev.refundfence.store.outbox.RefundEvent;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.outbox.OutboxWriter;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.PaymentReads;
 import java.time.Duration;
@@ -40,20 +40,20 @@ public final class Transitions {
     // To detect lost commits, Witnesses remembers the history row of these frequent transitions, which costs no extra
     // SQL. Any other transition, such as a cancel, may forbid a send, so it raises the heartbeat that every send
     // checks.
-    private static final Set<Cause> SELF_WITNESSED_CAUSES =
-            Set.of(Cause.ACCEPTED, Cause.CLAIMED, Cause.RESCHEDULED, Cause.COMPLETED);
+    private static final Set<TransitionCause> SELF_WITNESSED_CAUSES =
+            Set.of(TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
 
     private Transitions() {}
 
     /** Stores a new refund of this payment. Throws {@link DuplicateKeyException} if its key is taken. */
-    public static void insert(LockedPayment payment, RefundJobsRecord row, Cause cause) {
+    public static void insert(LockedPayment payment, RefundJobsRecord row, TransitionCause cause) {
         DSLContext sql = payment.sql;
-        RefundTransitions.Row transition = RefundTransitions.of(null, cause);
+        RefundTransitions.Row transition = RefundTransitions.require(null, cause);
         if (row.getWaitsFor() == null) {
-            Waits.end(row);
+            Waits.waitForProviderOnly(row);
         }
         setStateColumns(row, transition.to(), row.getCreatedAt());
-        row.setRefused(cause == Cause.REFUSED);
+        row.setRefused(cause == TransitionCause.REFUSED);
         List<@Nullable Object> values = new ArrayList<>();
         String text = "INSERT INTO refund_jobs" + PlainSql.assignments(values, row);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
@@ -63,20 +63,20 @@ public final class Transitions {
             payment.reserve(row.getAmountMinor());
             // An operator's refund may duplicate one of the caller's, so the payment's refunds must now be compared.
             if (row.getRequestedBy() != null) {
-                payment.recount();
+                payment.markForRecount();
             }
         }
     }
 
     /** Applies the transition, and writes the other columns that were set in the row. The refund's outflows must be saved first. */
-    public static void apply(LockedRefund refund, Cause cause, String actor, String reason) {
-        RefundTransitions.Row transition = RefundTransitions.of(refund.state(), cause);
+    public static void apply(LockedRefund refund, TransitionCause cause, String actor, String reason) {
+        RefundTransitions.Row transition = RefundTransitions.require(refund.state(), cause);
         RefundState to = transition.to();
         if (to != RefundState.RUNNING) {
             refund.endClaim(cause.word());
         }
         if (transition.from() == RefundState.MANUAL_REVIEW) {
-            Waits.end(refund.row);
+            Waits.waitForProviderOnly(refund.row);
         }
         setStateColumns(refund.row, to, refund.now());
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
@@ -86,11 +86,11 @@ public final class Transitions {
         // Evidence is marked as read by the write that ends a claim, and when the refund closes. After that, only the
         // look-ups of its outflows follow up on unconfirmed reports.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
-            EvidenceRule.markRead(refund);
+            EvidenceApplier.markRead(refund);
         }
         if (to.isClosed()) {
-            refund.payment.change(
-                    refund.row.getId(), books -> books.with(refund.history().inBooks(refund.row)));
+            refund.payment.applyRefundChange(
+                    refund.row.getId(), books -> books.with(refund.history().asBooksEntry(refund.row)));
         }
         refund.update();
         releaseNextRefundOfPayment(refund, transition);
@@ -104,7 +104,7 @@ public final class Transitions {
     private static void releaseNextRefundOfPayment(LockedRefund refund, RefundTransitions.Row transition) {
         RefundState from = Objects.requireNonNull(transition.from());
         RefundHistory history = refund.history();
-        if (history.tookTurn() && !from.isClosed() && (transition.to().isClosed() || !history.maySendHavePaid())) {
+        if (history.wasSentWithoutKey() && !from.isClosed() && (transition.to().isClosed() || !history.maySendHavePaid())) {
             Holds.update(refund.payment);
             // Rises of the payment's refunded total were not recorded while this refund was open, and its send may
             // still be executed. So read the payment again.
@@ -131,7 +131,7 @@ public final class Transitions {
             row.setPendingReason(null);
             row.setClosedAt(keepsTime ? row.getClosedAt() : now);
             boolean isOwed = state == RefundState.RETURNED
-                    && !Cause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode());
+                    && !TransitionCause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode());
             Waits.set(row, isOwed ? WaitingRefunds.RETURNED : null, now);
         }
     }
@@ -149,20 +149,20 @@ public final class Transitions {
         moved.setFromState(from == null ? null : from.word());
         moved.setToState(row.getState());
         moved.setCause(transition.cause().word());
-        moved.setActor(Bounded.text(actor, ACTOR_LENGTH));
-        moved.setReason(Bounded.orNull(reason, REASON_LENGTH));
+        moved.setActor(Truncate.text(actor, ACTOR_LENGTH));
+        moved.setReason(Truncate.textOrNull(reason, REASON_LENGTH));
         moved.setReviewReason(row.getReviewReason());
         moved.setAt(row.getUpdatedAt());
-        Long id = PlainSql.append(sql, moved);
+        Long id = PlainSql.insertOrDefer(sql, moved);
         if (id != null && SELF_WITNESSED_CAUSES.contains(transition.cause())) {
             Witnesses.witnessTransition(sql, id, row.getUpdatedAt());
         }
         if (transition.event() != null) {
-            RefundEvent.publish(sql, transition.event(), row, Balances.moved(row));
+            OutboxWriter.publish(sql, transition.event(), row, PaymentTables.movedAmount(row));
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(
-                        sql, new MetricEvent.Moved(transition.to(), row.getReviewReason(), sinceAccepted));
+                        sql, new MetricEvent.StateChanged(transition.to(), row.getReviewReason(), sinceAccepted));
             }
         }
     }

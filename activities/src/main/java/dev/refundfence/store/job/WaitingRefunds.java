@@ -25,7 +25,7 @@ import org.jooq.impl.DSL;
 public final class WaitingRefunds {
 
     /** How many refunds of each group are listed and counted. */
-    public static final int MOST = 1_000;
+    public static final int MAX_PER_GROUP = 1_000;
 
     /** The {@code waits_for} of a refund that needs nobody but its provider. */
     public static final String PROVIDER = "provider";
@@ -37,10 +37,10 @@ public final class WaitingRefunds {
     public static final String RETURNED = "returned";
 
     /** The prefix of {@code waits_for} for a held refund, as in {@code held_disputed}. */
-    public static final String HELD = "held_";
+    public static final String HELD_PREFIX = "held_";
 
     /** The prefix of {@code waits_for} for a refund in review, as in {@code review_outcome_unknown}. */
-    public static final String REVIEW = "review_";
+    public static final String REVIEW_PREFIX = "review_";
 
     private static final Table<?> INDEX = REFUND_JOBS.forceIndex("ix_refund_jobs_waiting");
 
@@ -54,17 +54,17 @@ public final class WaitingRefunds {
         }
     }
 
-    /** Selects the ids of the {@link #MOST} longest waiting refunds of each chosen group. */
-    public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> groupFilter) {
-        return oldest(sql, groupFilter, DSL.noCondition(), MOST);
+    /** Selects the ids of the {@link #MAX_PER_GROUP} longest waiting refunds of each chosen group. */
+    public static Select<Record1<Long>> longestWaitingIds(DSLContext sql, Predicate<Group> groupFilter) {
+        return longestWaitingIds(sql, groupFilter, DSL.noCondition(), MAX_PER_GROUP);
     }
 
     /**
      * Selects a page of at most {@code limit} ids per group. {@code after} is the cursor's condition on {@code waiting_since} and
      * {@code id}.
      */
-    public static Select<Record1<Long>> oldest(DSLContext sql, Predicate<Group> groupFilter, Condition after, int limit) {
-        Select<Record1<Long>> ids = ids(DSL.falseCondition());
+    public static Select<Record1<Long>> longestWaitingIds(DSLContext sql, Predicate<Group> groupFilter, Condition after, int limit) {
+        Select<Record1<Long>> ids = selectIds(DSL.falseCondition());
         for (Group group : groups(sql, groupFilter)) {
             ids = ids.unionAll(DSL.select(REFUND_JOBS.ID)
                     .from(INDEX)
@@ -75,13 +75,13 @@ public final class WaitingRefunds {
         return ids;
     }
 
-    /** Selects the ids of the refunds that meet the condition, for {@link #rows}. */
-    public static Select<Record1<Long>> ids(Condition which) {
+    /** Selects the ids of the refunds that meet the condition, for {@link #joinRefunds}. */
+    public static Select<Record1<Long>> selectIds(Condition which) {
         return DSL.select(REFUND_JOBS.ID.as("listed_id")).from(REFUND_JOBS).where(which);
     }
 
     /** {@code refund_jobs}, limited to the ids that a method of this class has selected. */
-    public static Table<?> rows(Select<Record1<Long>> ids) {
+    public static Table<?> joinRefunds(Select<Record1<Long>> ids) {
         Table<?> listed = ids.asTable("listed");
         Field<Long> id = Objects.requireNonNull(listed.field(0, Long.class));
         return listed.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(id));

@@ -2,7 +2,7 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Wait;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import java.time.Instant;
@@ -18,7 +18,7 @@ public final class Waits {
     private Waits() {}
 
     /** Ends any special wait: the refund waits only for its provider again, counted from its acceptance. */
-    static void end(RefundJobsRecord row) {
+    static void waitForProviderOnly(RefundJobsRecord row) {
         set(row, WaitingRefunds.PROVIDER, row.getCreatedAt());
     }
 
@@ -29,11 +29,11 @@ public final class Waits {
     }
 
     /** Records why the newest claim's call was stopped, if it was. A refund that is queued for a top-up keeps waiting for that. */
-    static void afterClaim(LockedRefund refund) {
+    static void updateAfterClaim(LockedRefund refund) {
         if (!WaitingRefunds.TOP_UP.equals(refund.row.getWaitsFor())) {
-            Wait wait = refund.facts().waiting();
+            Wait wait = refund.facts().currentWait();
             if (wait == null) {
-                end(refund.row);
+                waitForProviderOnly(refund.row);
             } else {
                 set(refund.row, wait.cause().word(), wait.since());
             }
@@ -41,7 +41,7 @@ public final class Waits {
     }
 
     /** Why and since when the refund's calls are stopped before they reach the provider; null if they are not. */
-    static @Nullable Wait ofStoppedCalls(RefundJobsRecord row) {
+    static @Nullable Wait stoppedCallsWait(RefundJobsRecord row) {
         StopReason cause = stopReason(row.getWaitsFor());
         return cause == null ? null : new Wait(cause, row.getWaitingSince());
     }
@@ -55,19 +55,19 @@ public final class Waits {
     }
 
     /** The hold that {@code waits_for} names; null if the refund is not held. */
-    public static @Nullable Hold hold(RefundJobsRecord row) {
-        return Stream.of(Hold.values())
-                .filter(hold -> cause(hold).equals(row.getWaitsFor()))
+    public static @Nullable HoldReason hold(RefundJobsRecord row) {
+        return Stream.of(HoldReason.values())
+                .filter(hold -> waitsForValue(hold).equals(row.getWaitsFor()))
                 .findAny()
                 .orElse(null);
     }
 
     /** The {@code waits_for} of a refund with this hold. */
-    public static String cause(Hold hold) {
-        return WaitingRefunds.HELD + hold.word();
+    public static String waitsForValue(HoldReason hold) {
+        return WaitingRefunds.HELD_PREFIX + hold.word();
     }
 
-    static String cause(ReviewReason reason) {
-        return WaitingRefunds.REVIEW + reason.word();
+    static String waitsForValue(ReviewReason reason) {
+        return WaitingRefunds.REVIEW_PREFIX + reason.word();
     }
 }

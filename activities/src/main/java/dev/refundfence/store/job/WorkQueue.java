@@ -71,7 +71,7 @@ public record WorkQueue(
     }
 
     /** Selects this queue's rows of {@code refund_jobs}, which are one range of {@code ix_refund_jobs_queue}. */
-    public Condition refunds() {
+    public Condition rowCondition() {
         return DSL.and(
                 REFUND_JOBS.PROVIDER.eq(provider),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
@@ -81,7 +81,7 @@ public record WorkQueue(
                 trialUntil == null ? DSL.noCondition() : REFUND_JOBS.DUE_AT.le(trialUntil));
     }
 
-    public boolean isOfOutflows() {
+    public boolean isOutflowQueue() {
         return scope.isEmpty();
     }
 

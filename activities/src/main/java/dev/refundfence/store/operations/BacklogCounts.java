@@ -6,14 +6,14 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.LowBalances.LowBalance;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.job.Waits;
-import dev.refundfence.store.operations.BacklogCounts.Backlog.Jobs;
+import dev.refundfence.store.operations.BacklogCounts.Backlog.JobCount;
 import dev.refundfence.store.review.Orphans;
 import dev.refundfence.store.review.Reviews;
 import java.time.Duration;
@@ -38,8 +38,8 @@ import org.jooq.impl.DSL;
  * number of closed refunds. Thread-safe.
  */
 public record BacklogCounts(Transactions transactions) {
-    /** Counting stops here for each provider and state. Other counts stop at {@link WaitingRefunds#MOST}. */
-    public static final int MOST_JOBS = 10_000;
+    /** Counting stops here for each provider and state. Other counts stop at {@link WaitingRefunds#MAX_PER_GROUP}. */
+    public static final int MAX_COUNTED_JOBS = 10_000;
 
     /** How many claims, of all providers together, {@link #callsByHour} looks at. */
     public static final int SAMPLED_CALLS = 10_000;
@@ -65,7 +65,7 @@ public record BacklogCounts(Transactions transactions) {
      * @param longestHeld by cause, the longest present hold in seconds, or zero
      */
     public record Backlog(
-            List<Jobs> jobs,
+            List<JobCount> jobs,
             Map<String, Long> oldest,
             Map<String, Long> reviews,
             Map<String, Long> held,
@@ -74,9 +74,9 @@ public record BacklogCounts(Transactions transactions) {
         /**
          * The open refunds of one provider in one state.
          *
-         * @param count how many; {@link BacklogCounts#MOST_JOBS} stands for that many or more
+         * @param count how many; {@link BacklogCounts#MAX_COUNTED_JOBS} stands for that many or more
          */
-        public record Jobs(String provider, RefundState state, long count) {}
+        public record JobCount(String provider, RefundState state, long count) {}
     }
 
     /**
@@ -89,7 +89,7 @@ public record BacklogCounts(Transactions transactions) {
                 jobs(sql),
                 oldest(sql),
                 reviews(sql),
-                aggregateHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MOST),
+                aggregateHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MAX_PER_GROUP),
                 aggregateHeld(sql, LONGEST_WAIT, 1),
                 alerts(sql)));
     }
@@ -99,7 +99,7 @@ public record BacklogCounts(Transactions transactions) {
      *
      * @param paused for each provider whose controls were ever changed, whether its sends are paused
      * @param orphans how many provider reports match nothing of ours and are not dismissed, among the newest
-     *     {@link Orphans#WINDOW}
+     *     {@link Orphans#SCAN_LIMIT}
      * @param deadEvents how many outgoing events were given up
      * @param lowBalances a lower bound of the refunds that wait for a top-up of the merchant's balance
      */
@@ -131,11 +131,11 @@ public record BacklogCounts(Transactions transactions) {
      * @param unknown the sends without a usable answer
      * @param failed the sends that were refused, failed or did not get through
      */
-    public record Calls(
+    public record HourlyCalls(
             String provider, int hoursAgo, int all, int lastMinute, int errors, int sent, int unknown, int failed) {}
 
     /** Counts the calls of the last day among the newest {@link #SAMPLED_CALLS} claims. Hours without any are missing. */
-    public List<Calls> callsByHour() {
+    public List<HourlyCalls> callsByHour() {
         Field<Integer> hoursAgo = DSL.field(
                         "TIMESTAMPDIFF(HOUR, {0}, {1})", Integer.class, REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
                 .as("hours_ago");
@@ -146,19 +146,19 @@ public record BacklogCounts(Transactions transactions) {
                         REFUND_JOBS.PROVIDER,
                         hoursAgo,
                         DSL.count(),
-                        DSL.count().filterWhere(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.in(Duration.ofMinutes(-1)))),
+                        DSL.count().filterWhere(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.nowPlus(Duration.ofMinutes(-1)))),
                         DSL.count().filterWhere(outcome.in("unknown", "not_sent")),
                         DSL.count().filterWhere(isSend),
                         DSL.count().filterWhere(isSend, outcome.eq("unknown").or(abandoned)),
                         DSL.count().filterWhere(isSend, outcome.in("declined", "failed", "not_sent")))
                 .from(callsWithin(Duration.ofDays(1)))
                 .groupBy(REFUND_JOBS.PROVIDER, hoursAgo)
-                .fetch(Records.mapping(Calls::new)));
+                .fetch(Records.mapping(HourlyCalls::new)));
     }
 
     /** The newest calls within {@code time}, joined with their refunds. The subquery is named like its table. */
     private static Table<?> callsWithin(Duration time) {
-        Field<Instant> start = DatabaseClock.in(time.negated());
+        Field<Instant> start = DatabaseClock.nowPlus(time.negated());
         return DSL.select(
                         REFUND_ATTEMPTS.JOB_ID,
                         REFUND_ATTEMPTS.KIND,
@@ -174,18 +174,18 @@ public record BacklogCounts(Transactions transactions) {
                 .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID), REFUND_ATTEMPTS.CALLED_AT.gt(start));
     }
 
-    private static List<Jobs> jobs(DSLContext sql) {
+    private static List<JobCount> jobs(DSLContext sql) {
         return providers(sql).stream()
                 .flatMap(provider -> OPEN.stream().map(state -> jobs(sql, provider, state)))
                 .toList();
     }
 
-    private static Jobs jobs(DSLContext sql, String provider, RefundState state) {
+    private static JobCount jobs(DSLContext sql, String provider, RefundState state) {
         Condition these = REFUND_JOBS.PROVIDER.eq(provider).and(REFUND_JOBS.STATE.eq(state.word()));
-        return new Jobs(
+        return new JobCount(
                 provider,
                 state,
-                countUpTo(sql, MOST_JOBS, REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"), these));
+                countUpTo(sql, MAX_COUNTED_JOBS, REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"), these));
     }
 
     private static int countUpTo(DSLContext sql, int most, Table<?> index, Condition range) {
@@ -198,20 +198,20 @@ public record BacklogCounts(Transactions transactions) {
         providers(sql).forEach(provider -> oldest.put(provider, 0L));
         // The index orders refunds by the start of their present wait, not by their age. So the first 50 of each group
         // are read, and the oldest of those is taken.
-        var first = WaitingRefunds.oldest(
+        var first = WaitingRefunds.longestWaitingIds(
                 sql,
                 group -> group.waitsFor().equals(WaitingRefunds.PROVIDER) || Waits.stopReason(group.waitsFor()) != null,
                 DSL.noCondition(),
                 AGE_SAMPLE_SIZE);
         oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, OLDEST)
-                .from(WaitingRefunds.rows(first))
+                .from(WaitingRefunds.joinRefunds(first))
                 .groupBy(REFUND_JOBS.PROVIDER)
                 .fetchMap(REFUND_JOBS.PROVIDER, OLDEST));
         return oldest;
     }
 
     private static Map<String, Long> reviews(DSLContext sql) {
-        Table<?> open = Reviews.oldest(sql, Set.of(), null, null);
+        Table<?> open = Reviews.oldestOpenReviews(sql, Set.of(), null, null);
         Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
         Field<Long> count = DSL.count().coerce(Long.class);
         return sql.select(reason, count).from(open).groupBy(reason).fetchMap(reason, count);
@@ -219,14 +219,14 @@ public record BacklogCounts(Transactions transactions) {
 
     /** Applies {@code aggregate} to the held refunds by cause, reading {@code limit} per cause and provider. */
     private static Map<String, Long> aggregateHeld(DSLContext sql, Field<Long> aggregate, int limit) {
-        var held = WaitingRefunds.oldest(
-                sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD), DSL.noCondition(), limit);
+        var held = WaitingRefunds.longestWaitingIds(
+                sql, group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX), DSL.noCondition(), limit);
         Map<String, Long> byCause = sql.select(REFUND_JOBS.WAITS_FOR, aggregate)
-                .from(WaitingRefunds.rows(held))
+                .from(WaitingRefunds.joinRefunds(held))
                 .groupBy(REFUND_JOBS.WAITS_FOR)
                 .fetchMap(REFUND_JOBS.WAITS_FOR, aggregate);
-        return Stream.of(Hold.values())
-                .collect(Collectors.toMap(Hold::word, hold -> byCause.getOrDefault(Waits.cause(hold), 0L)));
+        return Stream.of(HoldReason.values())
+                .collect(Collectors.toMap(HoldReason::word, hold -> byCause.getOrDefault(Waits.waitsForValue(hold), 0L)));
     }
 
     private static Alerts alerts(DSLContext sql) {
@@ -234,7 +234,7 @@ public record BacklogCounts(Transactions transactions) {
         return new Alerts(
                 sql.fetch(PROVIDER_CONTROLS).intoMap(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED),
                 Orphans.countRecent(sql),
-                countUpTo(sql, WaitingRefunds.MOST, dead, OUTBOX_EVENTS.DEAD_AT.isNotNull()),
-                LowBalances.atLeast(sql));
+                countUpTo(sql, WaitingRefunds.MAX_PER_GROUP, dead, OUTBOX_EVENTS.DEAD_AT.isNotNull()),
+                LowBalances.listCapped(sql));
     }
 }

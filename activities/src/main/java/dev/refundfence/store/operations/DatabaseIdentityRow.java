@@ -12,7 +12,7 @@ import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.ReplicationGroup;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.database.Witnesses.Heartbeat;
-import dev.refundfence.store.operations.DatabaseWatch.State;
+import dev.refundfence.store.operations.FailoverMonitor.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -88,21 +88,21 @@ final class DatabaseIdentityRow {
     /** A sign that commits may be lost, in words for the log, and the instances whose commits they would be. */
     record Loss(String sign, Set<String> instances) {}
 
-    /** {@link State#INTACT}, {@link State#QUESTIONED} or {@link State#UNADOPTED}. */
+    /** {@link State#INTACT}, {@link State#RESTORE_SUSPECTED} or {@link State#UNADOPTED}. */
     State state() {
         if (!row.getUnadopted()) {
             return State.INTACT;
         }
-        return row.getSilentSince() == null ? State.UNADOPTED : State.QUESTIONED;
+        return row.getSilentSince() == null ? State.UNADOPTED : State.RESTORE_SUSPECTED;
     }
 
     /**
      * Describes this database for Temporal's record. While a loss awaits an operator, the count of bank transfers is at
      * least {@code transfersSeen}, so that lost transfers do not lower it.
      */
-    Owner asOwner(Heartbeat heartbeat, long transfersSeen) {
+    NamespaceBinding toBinding(Heartbeat heartbeat, long transfersSeen) {
         long transfers = Math.max(countTransfers(sql), row.getUnadopted() ? transfersSeen : 0);
-        return new Owner(tables(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
+        return new NamespaceBinding(tables(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
     }
 
     static int countTransfers(DSLContext sql) {
@@ -126,7 +126,7 @@ final class DatabaseIdentityRow {
     }
 
     /** Whether this is an old primary, and {@code owner} the server that was adopted in its place. */
-    boolean isReplacedBy(Owner owner) {
+    boolean isReplacedBy(NamespaceBinding owner) {
         return owner.epoch() > row.getEpoch() && isOnRecordedServer() && !owner.server().equals(server);
     }
 
@@ -135,7 +135,7 @@ final class DatabaseIdentityRow {
      * null if there is no sign of one. {@code owner} is Temporal's record, and null if there is none.
      */
     @Nullable
-    Loss findLoss(Witnesses witnesses, Heartbeat heartbeat, @Nullable Owner owner) {
+    Loss findLoss(Witnesses witnesses, Heartbeat heartbeat, @Nullable NamespaceBinding owner) {
         Set<String> self = Set.of(heartbeat.instance());
         if (!isOnRecordedServer()) {
             return new Loss("it is on another server (" + row.getServer() + " then, " + server + " now)", self);
@@ -143,7 +143,7 @@ final class DatabaseIdentityRow {
         if (!heartbeat.findsTransitions(sql, row.getEpoch())
                 || !sql.fetchExists(
                         DATABASE_IDENTITY.as("i"),
-                        DSL.condition(Witnesses.ARE_PRESENT, witnesses.values().toArray()))) {
+                        DSL.condition(Witnesses.ARE_PRESENT, witnesses.presenceParameters().toArray()))) {
             return new Loss("it lacks a commit that this instance has made", self);
         }
         boolean lacksOwners = owner != null
@@ -151,7 +151,7 @@ final class DatabaseIdentityRow {
         return lacksOwners ? new Loss("it lacks a commit that is recorded in Temporal", self) : null;
     }
 
-    boolean hasHeartbeat(Owner owner) {
+    boolean hasHeartbeat(NamespaceBinding owner) {
         return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
     }
 
@@ -210,16 +210,16 @@ final class DatabaseIdentityRow {
 
     /** Records that an instance on the old database may still confirm cancels for one lease from now. */
     void recordOldLeaseEnd(Duration lease) {
-        row.setOldBefore(DatabaseClock.read(sql).plus(lease));
+        row.setCancelsLostUntil(DatabaseClock.read(sql).plus(lease));
     }
 
     /** Accepts this server in a new epoch. Every open refund is then in doubt: treated as if it may have been sent. */
-    void adopt(long epoch, DatabaseWatch.Settings settings) {
-        if (state() == State.QUESTIONED) {
-            row.setOldBefore(row.getSilentUntil().plus(settings.lease()));
+    void adopt(long epoch, FailoverMonitor.Settings settings) {
+        if (state() == State.RESTORE_SUSPECTED) {
+            row.setCancelsLostUntil(row.getSilentUntil().plus(settings.lease()));
             recordLossFrom(row.getCheckedUntil());
         }
-        Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.SLACK);
+        Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.MAX_START_DELAY);
         row.setEpoch(epoch);
         row.setLostUntil(lostUntil);
         row.setDoubtUntil(lostUntil.plus(settings.postFailoverWindow()));

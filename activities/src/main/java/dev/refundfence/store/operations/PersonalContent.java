@@ -18,7 +18,7 @@ import dev.refundfence.schema.tables.ReviewResolutions;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.database.OperatorActions.About;
+import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.PlainSql;
@@ -180,7 +180,7 @@ public final class PersonalContent {
                     rows += place.erase(sql, linked);
                 }
             }
-            var about = new About(scope, null, paymentId, null);
+            var about = new ActionTarget(scope, null, paymentId, null);
             OperatorActions.record(sql, new Action(operator, Kind.ERASE_PAYMENT, about, null, reason));
             return TransactionResult.commit(new Answer.Erased(rows));
         });
@@ -196,7 +196,7 @@ public final class PersonalContent {
             ErasableTable place = TABLES.get(i);
             RollingScan scan = expired.get(i);
             List<Record> due = transactions.read(sql -> scan.next(sql, place.isUnused(), RollingScan.WINDOW));
-            rows += due.isEmpty() ? 0 : transactions.writeBookkeeping(sql -> place.erase(sql, due));
+            rows += due.isEmpty() ? 0 : transactions.writeHousekeeping(sql -> place.erase(sql, due));
         }
         return rows;
     }
@@ -225,7 +225,7 @@ public final class PersonalContent {
             key().forEach(column -> order.add(column.asc()));
             return new RollingScan(
                     table.forceIndex("ix_" + table.getName() + "_content"),
-                    since().lt(DatabaseClock.in(retention.negated())),
+                    since().lt(DatabaseClock.nowPlus(retention.negated())),
                     order);
         }
 

@@ -12,7 +12,7 @@ import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -63,12 +63,12 @@ public record ProviderControls(Transactions transactions) {
          *
          * @param sendsPaused null leaves it unchanged
          * @param callsPerSecond more than zero; null leaves it unchanged
-         * @param seen the {@code changedAt} that the operator saw; only a resume needs it
+         * @param seenChangedAt the {@code changedAt} that the operator saw; only a resume needs it
          */
         public record Change(
                 @Nullable Boolean sendsPaused,
                 @Nullable Double callsPerSecond,
-                @Nullable Instant seen) {
+                @Nullable Instant seenChangedAt) {
             public static final Change PAUSE = new Change(true, null, null);
 
             public static Change resume(@Nullable Instant seen) {
@@ -79,14 +79,14 @@ public record ProviderControls(Transactions transactions) {
         /**
          * Who makes a change and why, for the audit log.
          *
-         * @param who at most 128 characters
-         * @param why at most 500 characters
+         * @param operator at most 128 characters
+         * @param reason at most 500 characters
          */
-        public record By(String who, String why) {}
+        public record AuditInfo(String operator, String reason) {}
     }
 
     /** The provider's current controls; the defaults for an unknown provider. */
-    public ProviderControl of(String provider) {
+    public ProviderControl get(String provider) {
         return transactions.read(sql -> read(sql, provider));
     }
 
@@ -95,16 +95,16 @@ public record ProviderControls(Transactions transactions) {
      *
      * @return null, and nothing is changed, for a resume that would lift another pause than the one that was seen
      */
-    public @Nullable ProviderControl change(String provider, Change change, By by) {
+    public @Nullable ProviderControl change(String provider, Change change, AuditInfo by) {
         return transactions
                 .write(sql -> Optional.ofNullable(change(sql, provider, change, by)))
                 .orElse(null);
     }
 
-    static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, By by) {
+    static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, AuditInfo by) {
         ProviderControlsRecord row = lock(sql, provider, by);
         boolean resumes = Boolean.FALSE.equals(change.sendsPaused());
-        if (resumes && row.into(ProviderControl.class).hasUnseenPause(change.seen())) {
+        if (resumes && row.into(ProviderControl.class).hasUnseenPause(change.seenChangedAt())) {
             return null;
         }
         if (Boolean.TRUE.equals(change.sendsPaused())) {
@@ -127,18 +127,18 @@ public record ProviderControls(Transactions transactions) {
     }
 
     /** Records a top-up of the merchant's balance at the provider. The sweep then releases the waiting refunds. */
-    public void reportTopUp(String provider, By by) {
+    public void reportTopUp(String provider, AuditInfo by) {
         transactions.write(sql -> {
             ProviderControlsRecord row = lock(sql, provider, by);
             record(sql, Kind.REPORT_TOP_UP, provider, by);
             row.setToppedUpAt(DatabaseClock.read(sql));
-            row.setToppedUpBy(by.who());
+            row.setToppedUpBy(by.operator());
             return row.update();
         });
     }
 
-    private static void record(DSLContext sql, Kind kind, String detail, By by) {
-        OperatorActions.record(sql, new Action(by.who(), kind, null, detail, by.why()));
+    private static void record(DSLContext sql, Kind kind, String detail, AuditInfo by) {
+        OperatorActions.record(sql, new Action(by.operator(), kind, null, detail, by.reason()));
     }
 
     /**
@@ -146,12 +146,12 @@ public record ProviderControls(Transactions transactions) {
      *
      * @return whether this call paused them
      */
-    public boolean pauseBecause(String reason, String provider) {
-        return transactions.run(sql -> pauseBecause(sql, reason, provider));
+    public boolean pauseAutomatically(String reason, String provider) {
+        return transactions.run(sql -> pauseAutomatically(sql, reason, provider));
     }
 
-    static TransactionResult<Boolean> pauseBecause(DSLContext sql, String reason, String provider) {
-        By by = new By(Transitions.SYSTEM_ACTOR, reason);
+    static TransactionResult<Boolean> pauseAutomatically(DSLContext sql, String reason, String provider) {
+        AuditInfo by = new AuditInfo(Transitions.SYSTEM_ACTOR, reason);
         ProviderControlsRecord row = lock(sql, provider, by);
         if (row.getSendsPaused()) {
             return TransactionResult.rollBack(false);
@@ -188,16 +188,16 @@ public record ProviderControls(Transactions transactions) {
 
     /** What is left of the provider's lock-out; zero if it has none. */
     public Duration lockOutLeft(String provider) {
-        return transactions.read(sql -> DatabaseClock.between(
+        return transactions.read(sql -> DatabaseClock.timeLeft(
                 DatabaseClock.read(sql),
                 sql.fetchValue(PROVIDER_CONTROLS.LOCKED_UNTIL, PROVIDER_CONTROLS.PROVIDER.eq(provider))));
     }
 
     // Locks the provider's row, and creates it first if it is missing.
-    private static ProviderControlsRecord lock(DSLContext sql, String provider, By by) {
+    private static ProviderControlsRecord lock(DSLContext sql, String provider, AuditInfo by) {
         var insert = sql.insertInto(PROVIDER_CONTROLS)
                 .set(PROVIDER_CONTROLS.PROVIDER, provider)
-                .set(PROVIDER_CONTROLS.CHANGED_BY, by.who())
+                .set(PROVIDER_CONTROLS.CHANGED_BY, by.operator())
                 .set(PROVIDER_CONTROLS.CHANGED_AT, DatabaseClock.NOW);
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         sql.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
@@ -207,10 +207,10 @@ public record ProviderControls(Transactions transactions) {
                 .fetchSingle();
     }
 
-    private static void setPaused(DSLContext sql, ProviderControlsRecord row, boolean paused, By by) {
+    private static void setPaused(DSLContext sql, ProviderControlsRecord row, boolean paused, AuditInfo by) {
         row.setSendsPaused(paused);
-        row.setPauseReason(paused ? by.why() : null);
-        row.setChangedBy(by.who());
+        row.setPauseReason(paused ? by.reason() : null);
+        row.setChangedBy(by.operator());
         row.setChangedAt(DatabaseClock.read(sql));
     }
 

@@ -101,7 +101,7 @@ public final class SsoAccounts {
                 .read(sql -> sql.select(SSO_ACCOUNTS.ROLES)
                         .from(SSO_ACCOUNTS)
                         .where(SSO_ACCOUNTS.ISSUER.eq(issuer), SSO_ACCOUNTS.PERSON.eq(person))
-                        .and(SSO_ACCOUNTS.ISSUED_AT.gt(DatabaseClock.in(REMEMBERED.negated())))
+                        .and(SSO_ACCOUNTS.ISSUED_AT.gt(DatabaseClock.nowPlus(REMEMBERED.negated())))
                         .fetch(SSO_ACCOUNTS.ROLES))
                 .stream()
                 .flatMap(SsoAccounts::roles)

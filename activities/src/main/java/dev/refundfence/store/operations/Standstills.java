@@ -10,7 +10,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the provider accounts whose refunds stand still, and the stuck batches. The desk's banner, the metric and the
  * alert all rest on this definition.
  *
- * <p>An account stands still if one of its refunds has waited for {@link #PATIENCE}, and the provider has answered no
+ * <p>An account stands still if one of its refunds has waited for {@link #THRESHOLD}, and the provider has answered no
  * send in that time. For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one
  * waits. A single refund that waits behind a pause is one. The cause is determined only afterwards, so a failure that
  * nobody has foreseen is reported too.
@@ -58,16 +58,16 @@ import org.jspecify.annotations.Nullable;
  * <p>A check is cheap: it samples both ends of each queue, and reads only recent claims and replies. Thread-safe.
  *
  * @param accounts the configured merchant account by provider; null for a provider that is not configured
- * @param obstacle why the database or Temporal keeps this instance from sending; null if neither does
+ * @param whyCannotSend why the database or Temporal keeps this instance from sending; null if neither does
  */
 public record Standstills(
-        Transactions transactions, Function<String, @Nullable String> accounts, Supplier<@Nullable Cause> obstacle) {
+        Transactions transactions, Function<String, @Nullable String> accounts, Supplier<@Nullable Cause> whyCannotSend) {
 
     /**
      * How long refunds may wait without progress. It is longer than a restart or the takeover of a claim, and short
      * enough for an alert within five minutes.
      */
-    public static final Duration PATIENCE = Duration.ofMinutes(2);
+    public static final Duration THRESHOLD = Duration.ofMinutes(2);
 
     // The front of a queue has the refunds that have waited longest, and its back has those that were just tried.
     private static final int ROWS_AT_EACH_END = 10;
@@ -85,7 +85,7 @@ public record Standstills(
             .map(StopReason::word)
             .toList();
 
-    /** Why refunds stand still; the first that applies is reported. The first five come from {@link DatabaseWatch#obstacle}, and hold for all providers. */
+    /** Why refunds stand still; the first that applies is reported. The first five come from {@link FailoverMonitor#whyCannotSend}, and hold for all providers. */
     public enum Cause implements Worded {
         /** This instance cannot write to the database. Ends by itself when the database is back. */
         DATABASE_UNREACHABLE,
@@ -129,7 +129,7 @@ public record Standstills(
      *
      * @param standstills empty if all is well
      * @param queueWaits by provider, for how long the refund at the front of its queues has been due for a send; missing if none is due
-     * @param stuckBatches the ids of the batches whose background work has not moved for {@link #PATIENCE}
+     * @param stuckBatches the ids of the batches whose background work has not moved for {@link #THRESHOLD}
      */
     public record Report(List<Standstill> standstills, Map<String, Duration> queueWaits, List<Long> stuckBatches) {
 
@@ -148,7 +148,7 @@ public record Standstills(
             Map<Account, List<QueuedRefund>> samples = new LinkedHashMap<>();
             Map<String, Duration> queueWaits = new HashMap<>();
             for (WorkQueue queue : WorkQueue.readAll(sql)) {
-                if (!queue.isOfOutflows() && queue.lane() != Lane.POLL && queue.lane() != Lane.NO_CALL) {
+                if (!queue.isOutflowQueue() && queue.lane() != Lane.POLL && queue.lane() != Lane.NO_CALL) {
                     samples.computeIfAbsent(
                                     new Account(queue.provider(), queue.account()), account -> new ArrayList<>())
                             .addAll(sampleBothEnds(sql, queue));
@@ -162,14 +162,14 @@ public record Standstills(
             }
             List<Standstill> standstills = new ArrayList<>();
             samples.forEach((account, sample) -> {
-                QueuedRefund stuck = findStuck(sql, account, sample, now.minus(PATIENCE));
+                QueuedRefund stuck = findStuck(sql, account, sample, now.minus(THRESHOLD));
                 if (stuck != null) {
                     standstills.add(new Standstill(
                             account.provider(), cause(sql, account, sample, now), Jobs.key(stuck.row())));
                 }
             });
             standstills.addAll(heldForWebhookGaps(sql));
-            return new Report(standstills, queueWaits, BatchReports.stuck(sql, now.minus(PATIENCE)));
+            return new Report(standstills, queueWaits, BatchReports.stuckBatchIds(sql, now.minus(THRESHOLD)));
         });
     }
 
@@ -178,10 +178,10 @@ public record Standstills(
      * are in no queue. They are reported at once, because only operators can end their wait.
      */
     private static List<Standstill> heldForWebhookGaps(DSLContext sql) {
-        String cause = Waits.cause(Hold.WEBHOOK_GAP);
+        String cause = Waits.waitsForValue(HoldReason.WEBHOOK_GAP);
         return sql.select(REFUND_JOBS.fields())
-                .from(WaitingRefunds.rows(
-                        WaitingRefunds.oldest(sql, group -> group.waitsFor().equals(cause), DSL.noCondition(), 1)))
+                .from(WaitingRefunds.joinRefunds(
+                        WaitingRefunds.longestWaitingIds(sql, group -> group.waitsFor().equals(cause), DSL.noCondition(), 1)))
                 .fetchInto(REFUND_JOBS)
                 .map(row -> new Standstill(row.getProvider(), Cause.WEBHOOK_GAP, Jobs.key(row)));
     }
@@ -254,7 +254,7 @@ public record Standstills(
     }
 
     private Cause cause(DSLContext sql, Account account, List<QueuedRefund> sample, Instant now) {
-        Cause found = obstacle.get();
+        Cause found = whyCannotSend.get();
         if (found != null) {
             return found;
         }
@@ -264,13 +264,13 @@ public record Standstills(
             return Cause.PAUSED;
         }
         if (controls != null
-                && DatabaseClock.between(now, controls.getLockedUntil()).isPositive()) {
+                && DatabaseClock.timeLeft(now, controls.getLockedUntil()).isPositive()) {
             return Cause.LOCKED_OUT;
         }
         if (!account.name().equals(accounts.apply(account.provider()))) {
             return Cause.NOT_CONFIGURED;
         }
-        Instant since = now.minus(PATIENCE);
+        Instant since = now.minus(THRESHOLD);
         // A refund that is long due was not tried lately, so its old failures say nothing about the provider now.
         if (sample.stream().anyMatch(waiting -> !waiting.isDueSince(since) && waiting.wasUnanswered())) {
             return Cause.PROVIDER_UNREACHABLE;
@@ -343,7 +343,7 @@ public record Standstills(
         for (var order : List.of(REFUND_JOBS.DUE_AT.asc(), REFUND_JOBS.DUE_AT.desc())) {
             sql.select(REFUND_JOBS.fields())
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
-                    .where(queue.refunds(), REFUND_JOBS.DUE_AT.isNotNull())
+                    .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.isNotNull())
                     .orderBy(order)
                     .limit(ROWS_AT_EACH_END)
                     .fetchInto(REFUND_JOBS)

@@ -38,31 +38,31 @@ public final class Outbox {
      *
      * @param id the same in every try
      * @param type the event type, as receivers see it
-     * @param happened when the change was made; the events of one refund are in this order
-     * @param refund the refund at that time, as JSON
+     * @param happenedAt when the change was made; the events of one refund are in this order
+     * @param payload the refund at that time, as JSON
      * @param tries how often it was taken, this time included
      * @param age how long ago its first try began, by the database's clock
      */
-    public record OutgoingEvent(String id, String type, Instant happened, String refund, int tries, Duration age) {}
+    public record OutgoingEvent(String id, String type, Instant happenedAt, String payload, int tries, Duration age) {}
 
     /** One delivery try. Its number shows whether another sender has taken the event since. */
-    public record Try(String eventId, int number) {}
+    public record DeliveryTry(String eventId, int number) {}
 
     /**
      * Takes one caller's due events for delivery, the longest due first. No other sender gets them until {@code lease} has passed. Empty
      * only if none can be delivered now.
      */
-    public List<OutgoingEvent> take(Scope scope, int atMost, Duration lease) {
+    public List<OutgoingEvent> takeDue(Scope scope, int atMost, Duration lease) {
         Optional<List<OutgoingEvent>> page;
         do {
-            page = transactions.writeBookkeeping(sql -> takePage(sql, scope, atMost, lease));
+            page = transactions.writeHousekeeping(sql -> takePage(sql, scope, atMost, lease));
         } while (page.isPresent() && page.get().isEmpty());
         return page.orElse(List.of());
     }
 
     /** Marks the event as delivered, even if another sender has taken it since. The refund's next event becomes due. */
-    public void delivered(String eventId) {
-        transactions.writeBookkeeping(sql -> {
+    public void markDelivered(String eventId) {
+        transactions.writeHousekeeping(sql -> {
             sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DELIVERED_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.DEAD_AT)
@@ -75,9 +75,9 @@ public final class Outbox {
     }
 
     /** Schedules a retry, unless the event has been taken again or delivered since. */
-    public void later(Try failed, String error, Duration delay) {
-        transactions.writeBookkeeping(sql -> sql.update(OUTBOX_EVENTS)
-                .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.in(delay))
+    public void retryLater(DeliveryTry failed, String error, Duration delay) {
+        transactions.writeHousekeeping(sql -> sql.update(OUTBOX_EVENTS)
+                .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.nowPlus(delay))
                 .set(OUTBOX_EVENTS.LAST_ERROR, error)
                 .where(isLatestTry(failed))
                 .execute());
@@ -87,8 +87,8 @@ public final class Outbox {
      * Gives the event up, unless it has been taken again or delivered since. The refund's next event becomes due, so
      * that one undeliverable event does not block the rest.
      */
-    public void dead(Try failed, String error) {
-        transactions.writeBookkeeping(sql -> {
+    public void markDead(DeliveryTry failed, String error) {
+        transactions.writeHousekeeping(sql -> {
             int given = sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
@@ -104,8 +104,8 @@ public final class Outbox {
         int all = 0;
         int page;
         do {
-            page = transactions.writeBookkeeping(sql -> sql.deleteFrom(OUTBOX_EVENTS)
-                    .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.in(age.negated())))
+            page = transactions.writeHousekeeping(sql -> sql.deleteFrom(OUTBOX_EVENTS)
+                    .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.nowPlus(age.negated())))
                     .orderBy(OUTBOX_EVENTS.CREATED_AT)
                     .limit(PRUNE_PAGE)
                     .execute());
@@ -126,7 +126,7 @@ public final class Outbox {
                 .execute();
     }
 
-    private static Condition isLatestTry(Try failed) {
+    private static Condition isLatestTry(DeliveryTry failed) {
         return OUTBOX_EVENTS
                 .EVENT_ID
                 .eq(failed.eventId())

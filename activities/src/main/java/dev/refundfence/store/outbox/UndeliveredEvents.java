@@ -7,7 +7,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import dev.refundfence.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.database.OperatorActions.About;
+import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.PageCursor;
@@ -79,8 +79,8 @@ public final class UndeliveredEvents {
             Instant now = DatabaseClock.read(sql);
             for (OutboxEventsRecord event : dead) {
                 // An event about an outflow has no refund.
-                About refund = sql.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
-                        .map(About::refund)
+                ActionTarget refund = sql.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
+                        .map(ActionTarget::refund)
                         .orElse(null);
                 OperatorActions.record(
                         sql,

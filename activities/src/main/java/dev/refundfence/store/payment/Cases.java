@@ -25,7 +25,7 @@ public final class Cases {
     private Cases() {}
 
     /** The payment's stored cases, accepted ones too, the oldest first. */
-    public static List<CasesRecord> of(DSLContext sql, PaymentsRecord payment) {
+    public static List<CasesRecord> findAll(DSLContext sql, PaymentsRecord payment) {
         return sql.selectFrom(CASES)
                 .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
                 .orderBy(CASES.ID)
@@ -33,11 +33,11 @@ public final class Cases {
     }
 
     public static String digest(PaymentBooks.Case open) {
-        return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.facts());
+        return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.fingerprint());
     }
 
     /** Reopens the payment's accepted cases after a won dispute, because operators may have counted on that dispute's money. */
-    static void reopen(DSLContext sql, PaymentsRecord payment) {
+    static void reopenAccepted(DSLContext sql, PaymentsRecord payment) {
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
                 .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
@@ -48,18 +48,18 @@ public final class Cases {
      * Starts polling the selected confirmed outflows at the provider. A case's digest covers the polled outflows, so the digests are
      * recomputed. No money has changed, so each case keeps its id, and stays accepted if it was.
      */
-    public static void watchOutflows(LockedPayment payment, Predicate<Outflow> which) {
+    public static void pollOutflows(LockedPayment payment, Predicate<Outflow> which) {
         DSLContext sql = payment.sql;
-        payment.write();
+        payment.flush();
         PaymentBooks books = payment.allBooks();
         books.outflows().stream().filter(Outflow::isConfirmed).filter(which).forEach(confirmed -> {
             LockedOutflow outflow = LockedOutflow.lock(sql, confirmed.id());
-            outflow.watch();
+            outflow.startPolling();
             outflow.save();
         });
         List<String> before = books.cases().stream().map(Cases::digest).toList();
         List<PaymentBooks.Case> after = payment.allBooks().cases();
-        for (CasesRecord stored : of(sql, payment.row)) {
+        for (CasesRecord stored : findAll(sql, payment.row)) {
             int at = before.indexOf(stored.getDigest());
             if (at >= 0) {
                 // Delete and insert, because the application's database user may not update the digest.
@@ -71,10 +71,10 @@ public final class Cases {
     }
 
     /** Inserts the new cases and deletes the stored ones that no longer hold. The payment must be locked. */
-    static void store(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
+    static void synchronize(DSLContext sql, PaymentsRecord payment, List<PaymentBooks.Case> cases) {
         Map<String, PaymentBooks.Case> missing = new LinkedHashMap<>();
         cases.forEach(open -> missing.put(digest(open), open));
-        for (CasesRecord stored : of(sql, payment)) {
+        for (CasesRecord stored : findAll(sql, payment)) {
             if (missing.remove(stored.getDigest()) == null) {
                 stored.delete();
             }

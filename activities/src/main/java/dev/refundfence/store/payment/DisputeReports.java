@@ -36,7 +36,7 @@ public final class DisputeReports {
     public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DISPUTE_REPORTS.EVENT_AT)
                 .from(DISPUTE_REPORTS)
-                .where(Balances.is(DISPUTE_REPORTS, Balances.at(payment)), DISPUTE_REPORTS.EVENT_AT.isNotNull())
+                .where(PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)), DISPUTE_REPORTS.EVENT_AT.isNotNull())
                 .orderBy(DISPUTE_REPORTS.EVENT_AT)
                 .fetch(DISPUTE_REPORTS.EVENT_AT);
     }
@@ -48,7 +48,7 @@ public final class DisputeReports {
      * @param earlier the dispute's stored reports
      */
     static boolean save(
-            DSLContext sql, Payment.At at, Dispute dispute, boolean fromRead, List<DisputeReportsRecord> earlier) {
+            DSLContext sql, Payment.ProviderRef at, Dispute dispute, boolean fromRead, List<DisputeReportsRecord> earlier) {
         Money amount = dispute.amount();
         Instant reportedAt = fromRead ? laterThanAll(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
         var report = new DisputeReportsRecord();
@@ -83,19 +83,19 @@ public final class DisputeReports {
     }
 
     /** Stores a report that names no payment. Returns the payment's ids from the dispute's other reports; empty if none has any. */
-    public static List<String> keep(DSLContext sql, String provider, String account, Dispute dispute) {
-        var noPayment = new Payment.At(provider, account, NO_PAYMENT);
-        save(sql, noPayment, dispute, false, of(sql, noPayment, dispute.id()));
+    public static List<String> saveWithoutPayment(DSLContext sql, String provider, String account, Dispute dispute) {
+        var noPayment = new Payment.ProviderRef(provider, account, NO_PAYMENT);
+        save(sql, noPayment, dispute, false, findAll(sql, noPayment, dispute.id()));
         List<String> known = paymentIds(sql, provider, account, dispute.id());
         return known.isEmpty()
-                ? List.copyOf(awaited(sql, withKnownPayment(provider, account, dispute.id()))
+                ? List.copyOf(fetchWithSharedLock(sql, withKnownPayment(provider, account, dispute.id()))
                         .intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
                 : known;
     }
 
     /** The reports of this dispute that were stored without a payment, completed with the payment ids of {@code named}. */
-    public static List<Dispute> kept(DSLContext sql, String provider, String account, Dispute named) {
-        return awaited(sql, ofDispute(new Payment.At(provider, account, NO_PAYMENT), named.id()))
+    public static List<Dispute> findWithoutPayment(DSLContext sql, String provider, String account, Dispute named) {
+        return fetchWithSharedLock(sql, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), named.id()))
                 .map(kept -> new Dispute(
                         named.id(), named.providerPaymentIds(), status(kept), amount(kept), kept.getReportedAt()));
     }
@@ -116,21 +116,21 @@ public final class DisputeReports {
                 DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.ne(NO_PAYMENT));
     }
 
-    static Condition ofStatus(Payment.At payment, String disputeId, Status status) {
+    static Condition ofStatus(Payment.ProviderRef payment, String disputeId, Status status) {
         return ofDispute(payment, disputeId).and(DISPUTE_REPORTS.STATUS.eq(status.word()));
     }
 
-    static Condition ofDispute(Payment.At payment, String disputeId) {
-        return Balances.is(DISPUTE_REPORTS, payment).and(DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId));
+    static Condition ofDispute(Payment.ProviderRef payment, String disputeId) {
+        return PaymentTables.isPayment(DISPUTE_REPORTS, payment).and(DISPUTE_REPORTS.DISPUTE_ID.eq(disputeId));
     }
 
-    static List<DisputeReportsRecord> of(DSLContext sql, Payment.At payment, String disputeId) {
+    static List<DisputeReportsRecord> findAll(DSLContext sql, Payment.ProviderRef payment, String disputeId) {
         return sql.fetch(DISPUTE_REPORTS, ofDispute(payment, disputeId));
     }
 
     /** The reports of each of the payment's disputes. */
     static Collection<Result<DisputeReportsRecord>> byDispute(DSLContext sql, PaymentsRecord payment) {
-        return sql.fetch(DISPUTE_REPORTS, Balances.is(DISPUTE_REPORTS, Balances.at(payment)))
+        return sql.fetch(DISPUTE_REPORTS, PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)))
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
                 .values();
     }
@@ -140,7 +140,7 @@ public final class DisputeReports {
      * payment is not known or not registered. If two transactions wait for each other's report, the database rolls one back, and its retry
      * sees the other's report.
      */
-    static Result<DisputeReportsRecord> awaited(DSLContext sql, Condition which) {
+    static Result<DisputeReportsRecord> fetchWithSharedLock(DSLContext sql, Condition which) {
         // MariaDB does not support jOOQ's FOR SHARE.
         return sql.resultQuery(
                         "{0} LOCK IN SHARE MODE",
@@ -150,11 +150,11 @@ public final class DisputeReports {
     }
 
     /** The newest report of each dispute of the payment that is open, and that operators have not closed. */
-    public static List<DisputeReportsRecord> open(DSLContext sql, PaymentsRecord payment) {
+    public static List<DisputeReportsRecord> openReports(DSLContext sql, PaymentsRecord payment) {
         return byDispute(sql, payment).stream()
-                .filter(reports -> standing(reports) == Status.OPEN)
+                .filter(reports -> currentStatus(reports) == Status.OPEN)
                 .flatMap(List::stream)
-                .filter(report -> is(report, Status.OPEN) && !report.getClosed())
+                .filter(report -> hasStatus(report, Status.OPEN) && !report.getClosed())
                 .toList();
     }
 
@@ -164,16 +164,16 @@ public final class DisputeReports {
     }
 
     /** A dispute is open if its report "open" is newer than its reports "won" and "lost". Otherwise the deciding report counts. */
-    static Status standing(List<DisputeReportsRecord> reports) {
+    static Status currentStatus(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord open = find(reports, Status.OPEN);
         boolean isNewest =
-                open != null && reports.stream().allMatch(other -> is(other, Status.OPEN) || isNewer(open, other));
-        return isNewest ? Status.OPEN : status(deciding(reports));
+                open != null && reports.stream().allMatch(other -> hasStatus(other, Status.OPEN) || isNewer(open, other));
+        return isNewest ? Status.OPEN : status(decidingReport(reports));
     }
 
     // The report that decides about the money. A bank may reverse a loss (Stripe's "late win"), but a win beats a loss
     // only if it is known to be newer.
-    static DisputeReportsRecord deciding(List<DisputeReportsRecord> reports) {
+    static DisputeReportsRecord decidingReport(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord won = find(reports, Status.WON);
         DisputeReportsRecord lost = find(reports, Status.LOST);
         if (lost == null) {
@@ -186,12 +186,12 @@ public final class DisputeReports {
      * Whether only a read of the payment can tell the dispute's result. That is so if the result has the same date as the report "open"
      * (Stripe dates events to the second, so either may be the later), or if less was won than was disputed.
      */
-    static boolean isUnclear(List<DisputeReportsRecord> reports) {
-        DisputeReportsRecord result = deciding(reports);
-        Long won = is(result, Status.WON) ? result.getAmountMinor() : null;
-        return !is(result, Status.OPEN)
+    static boolean isResultAmbiguous(List<DisputeReportsRecord> reports) {
+        DisputeReportsRecord result = decidingReport(reports);
+        Long won = hasStatus(result, Status.WON) ? result.getAmountMinor() : null;
+        return !hasStatus(result, Status.OPEN)
                 && reports.stream()
-                        .anyMatch(other -> (is(other, Status.OPEN)
+                        .anyMatch(other -> (hasStatus(other, Status.OPEN)
                                         && latestTime(other).equals(latestTime(result)))
                                 || (won != null && other.getAmountMinor() != null && won < other.getAmountMinor()));
     }
@@ -205,10 +205,10 @@ public final class DisputeReports {
     }
 
     static @Nullable DisputeReportsRecord find(List<DisputeReportsRecord> reports, Status status) {
-        return reports.stream().filter(report -> is(report, status)).findAny().orElse(null);
+        return reports.stream().filter(report -> hasStatus(report, status)).findAny().orElse(null);
     }
 
-    static boolean is(DisputeReportsRecord report, Status status) {
+    static boolean hasStatus(DisputeReportsRecord report, Status status) {
         return status(report) == status;
     }
 

@@ -2,11 +2,11 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
-import static dev.refundfence.store.payment.DisputeReports.deciding;
+import static dev.refundfence.store.payment.DisputeReports.decidingReport;
 import static dev.refundfence.store.payment.DisputeReports.find;
-import static dev.refundfence.store.payment.DisputeReports.is;
+import static dev.refundfence.store.payment.DisputeReports.hasStatus;
 import static dev.refundfence.store.payment.DisputeReports.latestTime;
-import static dev.refundfence.store.payment.DisputeReports.standing;
+import static dev.refundfence.store.payment.DisputeReports.currentStatus;
 import static dev.refundfence.store.payment.DisputeReports.status;
 
 import dev.refundfence.core.Money;
@@ -52,8 +52,8 @@ public final class Disputes {
      *
      * @param fromRead true if the report comes from reading the payment at the provider; false for a webhook
      */
-    public static boolean store(DSLContext sql, Payment.At at, Dispute dispute, boolean fromRead) {
-        List<DisputeReportsRecord> earlier = DisputeReports.of(sql, at, dispute.id());
+    public static boolean store(DSLContext sql, Payment.ProviderRef at, Dispute dispute, boolean fromRead) {
+        List<DisputeReportsRecord> earlier = DisputeReports.findAll(sql, at, dispute.id());
         boolean isSaved = DisputeReports.save(sql, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
         LockedPayment payment = LockedPayment.lock(sql, at);
@@ -90,13 +90,13 @@ public final class Disputes {
                         == payment.sql
                                 .update(DISPUTE_REPORTS)
                                 .set(DISPUTE_REPORTS.EVENT_AT, event.reportedAt())
-                                .where(DisputeReports.ofStatus(payment.at(), event.id(), Status.LOST))
+                                .where(DisputeReports.ofStatus(payment.providerRef(), event.id(), Status.LOST))
                                 .and(DISPUTE_REPORTS
                                         .EVENT_AT
                                         .isNull()
                                         .or(DISPUTE_REPORTS.EVENT_AT.lt(event.reportedAt())))
                                 .execute();
-        boolean booked = is(deciding(reports), Status.LOST) && updateOutflow(payment, reports, isNewEvent);
+        boolean booked = hasStatus(decidingReport(reports), Status.LOST) && updateOutflow(payment, reports, isNewEvent);
         if (isLossOfAnotherAmount(event, reports)) {
             PaymentReads.request(payment);
         }
@@ -112,15 +112,15 @@ public final class Disputes {
         // A caller's dispute ids are unique only within a payment. Providers' ids have no colon, so they cannot
         // collide.
         String reference = "caller:" + disputeId + "@" + row.getScope() + "/" + row.getPaymentId();
-        Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.CURRENT, false);
+        Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.LATEST_PROOF, false);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference);
         Money booked = outflow.outflow().amount();
         if (booked == null) {
-            var loss = new ReportedRefund(reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.ofMoney());
-            outflow.learn(loss, origin, null);
+            var loss = new ReportedRefund(reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.toOutflowStatus());
+            outflow.applyReport(loss, origin, null);
             outflow.save();
             if (hasProvidersResult(payment.sql, row)) {
-                Outflows.doubtCallersLosses(payment);
+                Outflows.questionCallerReportedLosses(payment);
             }
             return true;
         }
@@ -129,17 +129,17 @@ public final class Disputes {
             outflow.setAmount(lost);
         }
         if (!outflow.outflow().counts()) {
-            outflow.hint(OutflowStatus.NONE.hinted(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
+            outflow.setStatusAfterHint(OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
         }
         outflow.save();
         return isHigher;
     }
 
     /** Sets or clears the caller's own statement that the payment is disputed. */
-    public static void mark(LockedPayment payment, boolean disputed) {
+    public static void setCallerMark(LockedPayment payment, boolean disputed) {
         if (payment.row.getMarkedDisputed() && !disputed) {
             // A read that is under way may have begun before the caller's dispute, so it must not allow a send.
-            PaymentReads.outdate(payment);
+            PaymentReads.invalidateRunningReads(payment);
         }
         payment.row.setMarkedDisputed(disputed);
     }
@@ -149,24 +149,24 @@ public final class Disputes {
         payment.sql
                 .update(DISPUTE_REPORTS)
                 .set(DISPUTE_REPORTS.CLOSED, true)
-                .where(DisputeReports.ofStatus(payment.at(), disputeId, Status.OPEN))
+                .where(DisputeReports.ofStatus(payment.providerRef(), disputeId, Status.OPEN))
                 .execute();
         updateDisputeOpen(payment);
     }
 
     /** Applies a settlement file's chargeback line. If the provider has named another payment for that dispute, the provider wins. */
-    public static void learnLine(DSLContext sql, LockedOutflow outflow, Origin origin, ReportedRefund line) {
+    public static void applySettlementLine(DSLContext sql, LockedOutflow outflow, Origin origin, ReportedRefund line) {
         List<String> ids =
                 DisputeReports.paymentIds(sql, origin.provider(), origin.account(), line.providerRefundId()).stream()
                         .limit(2)
                         .toList();
         if (ids.isEmpty() || !nameDifferentPayments(ids, line.providerPaymentIds())) {
-            outflow.learn(line, origin, null);
+            outflow.applyReport(line, origin, null);
             return;
         }
-        outflow.learn(new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
+        outflow.applyReport(new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
         // The line may have the right payment and a wrong dispute id, so read the line's payment too.
-        PaymentReads.requestIfPassedOver(sql, outflow.row(), line.providerPaymentIds());
+        PaymentReads.requestForOtherNamedPayments(sql, outflow.row(), line.providerPaymentIds());
     }
 
     /** A payment has at most two provider ids. A line also differs if it has one of the two, together with a third id. */
@@ -178,7 +178,7 @@ public final class Disputes {
      * Requests another read, and returns true, if the result of a read that lasted {@code took} may be outdated. That is so if a different
      * report of the dispute arrived meanwhile, or if the read shows a win and operators confirmed the loss meanwhile.
      */
-    public static boolean readAgainIfOvertaken(DSLContext sql, Payment.At at, Dispute shown, Duration took) {
+    public static boolean readAgainIfOvertaken(DSLContext sql, Payment.ProviderRef at, Dispute shown, Duration took) {
         LockedPayment payment = LockedPayment.lock(sql, at);
         Instant now = DatabaseClock.read(sql);
         Function<Field<Instant>, Condition> meanwhile =
@@ -190,7 +190,7 @@ public final class Disputes {
                         .ne(shown.status().word())
                         .or(amount == null ? DSL.falseCondition() : DISPUTE_REPORTS.AMOUNT_MINOR.ne(amount.minor())))
                 .and(meanwhile.apply(DISPUTE_REPORTS.RECEIVED_AT));
-        Condition confirmedAgainstAWin = Outflows.is(at.provider(), at.account(), Outflow.Kind.DISPUTE, shown.id())
+        Condition confirmedAgainstAWin = Outflows.hasReference(at.provider(), at.account(), Outflow.Kind.DISPUTE, shown.id())
                 .and(OUTFLOWS.OVERRULED.isTrue())
                 .and(meanwhile.apply(OUTFLOWS.CONFIRMED_AT));
         if (payment == null
@@ -203,21 +203,21 @@ public final class Disputes {
     }
 
     /** Moves the dispute's unproven outflow off the payment that a settlement file named, if the provider names another payment. */
-    private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.At at, Dispute dispute) {
+    private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.ProviderRef at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
-                Outflows.is(at.provider(), at.account(), Outflow.Kind.DISPUTE, dispute.id()),
+                Outflows.hasReference(at.provider(), at.account(), Outflow.Kind.DISPUTE, dispute.id()),
                 OUTFLOWS.PROVEN.isNull());
         List<String> named = row == null ? List.of() : Outflows.paymentIds(row);
         if (!named.isEmpty() && nameDifferentPayments(dispute.providerPaymentIds(), named)) {
-            var origin = new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
+            var origin = new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.LATEST_PROOF, false);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, dispute.id());
-            outflow.learn(
+            outflow.applyReport(
                     new ReportedRefund(
                             dispute.id(),
                             dispute.providerPaymentIds(),
                             dispute.amount(),
-                            dispute.status().ofMoney()),
+                            dispute.status().toOutflowStatus()),
                     origin,
                     null);
             outflow.save();
@@ -227,14 +227,14 @@ public final class Disputes {
     /** Updates the payment after a new report was saved. {@code earlier}: the dispute's reports before that one. */
     private static void applyNewReport(
             LockedPayment payment, Dispute dispute, List<DisputeReportsRecord> earlier, boolean fromRead) {
-        List<DisputeReportsRecord> reports = DisputeReports.of(payment.sql, payment.at(), dispute.id());
-        Status status = standing(reports);
-        boolean changed = earlier.isEmpty() || standing(earlier) != status;
+        List<DisputeReportsRecord> reports = DisputeReports.findAll(payment.sql, payment.providerRef(), dispute.id());
+        Status status = currentStatus(reports);
+        boolean changed = earlier.isEmpty() || currentStatus(earlier) != status;
 
         updateDisputeOpen(payment);
 
         boolean moved = false;
-        if (is(deciding(reports), dispute.status())) {
+        if (hasStatus(decidingReport(reports), dispute.status())) {
             // Operators may have confirmed a loss although the provider reported a win. So a read that shows a win is
             // news even if the stored status is "won" already.
             boolean isNews = dispute.status() != Status.OPEN && (changed || !fromRead || status == Status.WON);
@@ -242,22 +242,22 @@ public final class Disputes {
         }
         boolean isWin = status == Status.WON && (changed || (dispute.status() == Status.WON && !fromRead));
         if (isWin) {
-            Cases.reopen(payment.sql, payment.row);
-            Outflows.doubtCallersLosses(payment);
+            Cases.reopenAccepted(payment.sql, payment.row);
+            Outflows.questionCallerReportedLosses(payment);
         }
         // A changed result is checked by a read, because the order of reports is uncertain: events and reads are dated
         // by different clocks, and a slow read can be older than an event that came meanwhile.
-        boolean overturns = (changed || moved) && !earlier.isEmpty() && (fromRead || !is(deciding(earlier), Status.OPEN));
+        boolean overturns = (changed || moved) && !earlier.isEmpty() && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));
         // A win that frees money is checked too: it may be older than a second chargeback in a settlement file.
         boolean freesMoney = moved && status == Status.WON;
-        if (status != dispute.status() || overturns || freesMoney || (!fromRead && DisputeReports.isUnclear(reports))) {
+        if (status != dispute.status() || overturns || freesMoney || (!fromRead && DisputeReports.isResultAmbiguous(reports))) {
             PaymentReads.request(payment);
         }
     }
 
     /** Whether the provider or a settlement file has reported a won or lost dispute of this payment. */
     private static boolean hasProvidersResult(DSLContext sql, PaymentsRecord payment) {
-        return DisputeReports.byDispute(sql, payment).stream().anyMatch(reports -> standing(reports) == Status.WON)
+        return DisputeReports.byDispute(sql, payment).stream().anyMatch(reports -> currentStatus(reports) == Status.WON)
                 || sql.fetchExists(
                         OUTFLOWS,
                         Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
@@ -266,22 +266,22 @@ public final class Disputes {
     }
 
     /** Applies the reports that arrived before this transaction registered the payment. Returns whether there were any. */
-    static boolean applyEarlier(DSLContext sql, Payment.At at) {
-        Collection<Result<DisputeReportsRecord>> disputes = DisputeReports.awaited(
-                        sql, Balances.is(DISPUTE_REPORTS, at))
+    static boolean applyEarlierReports(DSLContext sql, Payment.ProviderRef at) {
+        Collection<Result<DisputeReportsRecord>> disputes = DisputeReports.fetchWithSharedLock(
+                        sql, PaymentTables.isPayment(DISPUTE_REPORTS, at))
                 .intoGroups(DISPUTE_REPORTS.DISPUTE_ID)
                 .values();
         if (!disputes.isEmpty()) {
             LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(sql, at));
             updateDisputeOpen(payment);
             for (List<DisputeReportsRecord> reports : disputes) {
-                boolean freesMoney = updateOutflow(payment, reports, false) && is(deciding(reports), Status.WON);
+                boolean freesMoney = updateOutflow(payment, reports, false) && hasStatus(decidingReport(reports), Status.WON);
                 boolean overturns = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
                 // An uncertain result stops sends until the payment is read. Any other result is read in the
                 // background.
-                if (freesMoney || overturns || DisputeReports.isUnclear(reports)) {
+                if (freesMoney || overturns || DisputeReports.isResultAmbiguous(reports)) {
                     PaymentReads.request(payment);
-                } else if (!is(deciding(reports), Status.OPEN)) {
+                } else if (!hasStatus(decidingReport(reports), Status.OPEN)) {
                     PaymentReads.schedule(payment);
                 }
             }
@@ -291,7 +291,7 @@ public final class Disputes {
 
     private static void updateDisputeOpen(LockedPayment payment) {
         payment.row.setDisputeOpen(
-                !DisputeReports.open(payment.sql, payment.row).isEmpty());
+                !DisputeReports.openReports(payment.sql, payment.row).isEmpty());
     }
 
     /**
@@ -304,36 +304,36 @@ public final class Disputes {
     private static boolean updateOutflow(LockedPayment locked, List<DisputeReportsRecord> reports, boolean isNews) {
         DSLContext sql = locked.sql;
         PaymentsRecord payment = locked.row;
-        DisputeReportsRecord deciding = deciding(reports);
+        DisputeReportsRecord deciding = decidingReport(reports);
         String reference = deciding.getDisputeId();
         Condition itsOutflow =
-                Outflows.is(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
-        if (!is(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
+                Outflows.hasReference(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
+        if (!hasStatus(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
             return false;
         }
-        Origin origin = locked.origin(Outflow.Source.EVENT, Origin.Grade.CURRENT, false);
+        Origin origin = locked.origin(Outflow.Source.EVENT, Origin.Grade.LATEST_PROOF, false);
         Money amount = DisputeReports.amount(deciding);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, reference);
         Outflow was = outflow.outflow();
         Instant decidedAt = was.counts() ? was.confirmedAt() : outflow.row().getReversedAt();
         boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
         boolean isOtherAmount = amount != null && !amount.equals(was.amount());
-        if (was.status().overruled() && (is(deciding, Status.LOST) ? isNews || isOtherAmount : isNews && isLater)) {
-            outflow.set(new OutflowStatus(
-                    was.state(), was.status().proven(), false, was.status().doubt()));
+        if (was.status().overruled() && (hasStatus(deciding, Status.LOST) ? isNews || isOtherAmount : isNews && isLater)) {
+            outflow.setStatus(new OutflowStatus(
+                    was.state(), was.status().proven(), false, was.status().openHint()));
         }
-        outflow.learn(
+        outflow.applyReport(
                 new ReportedRefund(
                         reference,
                         List.of(payment.getProviderPaymentId()),
                         amount,
-                        status(deciding).ofMoney()),
+                        status(deciding).toOutflowStatus()),
                 origin,
                 null);
         boolean changed = outflow.save();
 
         if (!was.isConfirmed() && outflow.outflow().isConfirmed()) {
-            Outflows.doubtCallersLosses(locked);
+            Outflows.questionCallerReportedLosses(locked);
         }
         return changed;
     }

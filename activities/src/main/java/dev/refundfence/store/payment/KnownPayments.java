@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Finds registered payments. During a batch's check it also finds the payments that the batch's earlier lines will register. */
 public interface KnownPayments {
     /** The payment with this id at the provider, of whichever caller; empty if there is none. */
-    Optional<StoredPayment> find(Payment.At at);
+    Optional<StoredPayment> find(Payment.ProviderRef at);
 
     /** The payment with its current balance; empty if this caller has no such payment. */
     Optional<StoredPayment> find(Scope scope, String paymentId);

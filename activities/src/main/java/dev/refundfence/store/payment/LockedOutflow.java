@@ -69,7 +69,7 @@ public final class LockedOutflow {
     }
 
     private static @Nullable LockedOutflow lock(DSLContext sql, String which, Object... values) {
-        LockedPayment.takeFirstLock(sql);
+        LockedPayment.noteLockAndMayWait(sql);
         LockedOutflow outflow =
                 PlainSql.query(sql, LOCK + which + " FOR UPDATE", rows -> new LockedOutflow(sql, rows), values);
         if (outflow != null) {
@@ -83,7 +83,7 @@ public final class LockedOutflow {
     }
 
     /** Fast path for a succeeded refund: inserts its confirmed outflow in one statement. Returns false if that outflow exists already. */
-    public static boolean tryToAddBooked(
+    public static boolean tryInsertBooked(
             LockedPayment payment, RefundJobsRecord job, Outflow.Source source, Instant now) {
         OutflowsRecord row = new OutflowsRecord();
         row.setProvider(job.getProvider());
@@ -98,7 +98,7 @@ public final class LockedOutflow {
         row.setCurrency(job.getCurrency());
         row.setSource(source.word());
         row.setWatched(false);
-        Outflows.store(row, new OutflowStatus(Outflow.State.CONFIRMED, Status.SUCCEEDED, false, null));
+        Outflows.setStatus(row, new OutflowStatus(Outflow.State.CONFIRMED, Status.SUCCEEDED, false, null));
         row.setCountedAt(now);
         row.setConfirmedAt(now);
         row.setBookedAt(now);
@@ -111,7 +111,7 @@ public final class LockedOutflow {
         if (isNew) {
             // A placeholder id is enough: plain books compare no outflow ids, and any other books are read again.
             row.setId(0L);
-            payment.change(job.getId(), books -> books.with(Outflows.of(row)));
+            payment.applyRefundChange(job.getId(), books -> books.with(Outflows.toOutflow(row)));
         }
         return isNew;
     }
@@ -122,7 +122,7 @@ public final class LockedOutflow {
     }
 
     public Outflow outflow() {
-        return Outflows.of(row);
+        return Outflows.toOutflow(row);
     }
 
     public Instant now() {
@@ -135,12 +135,12 @@ public final class LockedOutflow {
      * @param job the locked refund that the report names; null if it names none
      * @return false if the provider has proven before that this outflow pays another refund; the report then only causes a look-up
      */
-    public boolean learn(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
+    public boolean applyReport(ReportedRefund report, Origin origin, @Nullable RefundJobsRecord job) {
         OutflowStatus status = outflow().status();
         boolean refutable = origin.source().isRefutable();
-        keepEarliestCreationTime(report.madeBy());
+        keepEarliestCreationTime(report.createdNoLaterThan());
         if (job != null && paysAnotherRefund(job) && status.proven() != null && !row.getAssigned()) {
-            hint(status.hinted(Status.UNKNOWN, refutable, true, now));
+            setStatusAfterHint(status.afterHint(Status.UNKNOWN, refutable, true, now));
             return false;
         }
         // A settlement line may have the right payment and a wrong refund id. So if the outflow moves away from the
@@ -152,8 +152,8 @@ public final class LockedOutflow {
             Money stored = outflow().amount();
             if (status.proven() == null) {
                 applyHintDetails(report, origin, job);
-                PaymentReads.requestIfPassedOver(sql, row, namedBefore);
-                PaymentReads.requestIfPassedOver(sql, row, refutable ? report.providerPaymentIds() : List.of());
+                PaymentReads.requestForOtherNamedPayments(sql, row, namedBefore);
+                PaymentReads.requestForOtherNamedPayments(sql, row, refutable ? report.providerPaymentIds() : List.of());
             }
             // If the hint changes the payment or the amount that operators decided on, its "succeeded" does not confirm
             // their decision. It is stored as "unknown", which causes a look-up.
@@ -161,11 +161,11 @@ public final class LockedOutflow {
                     || !Objects.equals(stored, outflow().amount());
             Status says =
                     status.overruled() && differs && report.status() == Status.SUCCEEDED ? Status.UNKNOWN : report.status();
-            hint(status.hinted(says, refutable, origin.failureIsFinal(), now));
+            setStatusAfterHint(status.afterHint(says, refutable, origin.failureIsFinal(), now));
             return true;
         }
         linkToPayment(report.providerPaymentIds(), job, true);
-        PaymentReads.requestIfPassedOver(sql, row, namedBefore);
+        PaymentReads.requestForOtherNamedPayments(sql, row, namedBefore);
         if (report.amount() != null) {
             setAmount(report.amount());
         }
@@ -176,25 +176,25 @@ public final class LockedOutflow {
                 && status.overruled()
                 && status.proven() == Status.SUCCEEDED
                 && report.status() == Status.SUCCEEDED) {
-            status = status.hinted(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
+            status = status.afterHint(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
         }
-        set(status.afterProof(report.status(), origin.grade() == Origin.Grade.CURRENT, origin.failureIsFinal(), now));
+        setStatus(status.afterProof(report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
         // The reply to our call may be older than the stored proof. If one says "pending" and the other "succeeded",
         // only a new look-up tells which is current.
         boolean mayBeSlow = origin.source() == Outflow.Source.SEND
-                || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.CURRENT);
+                || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.LATEST_PROOF);
         boolean disagree = report.status() == Status.SUCCEEDED
                 ? status.proven() == Status.PENDING
-                : report.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.doubt() == null;
+                : report.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.openHint() == null;
         if (mayBeSlow && disagree) {
-            askAgain(origin);
+            requestLookUp(origin);
         }
         return true;
     }
 
     /** Makes one more look-up due, because the last proof may be out of date. */
-    public void askAgain(Origin origin) {
-        hint(outflow().status().hinted(Status.PENDING, false, origin.failureIsFinal(), now));
+    public void requestLookUp(Origin origin) {
+        setStatusAfterHint(outflow().status().afterHint(Status.PENDING, false, origin.failureIsFinal(), now));
     }
 
     /**
@@ -276,7 +276,7 @@ public final class LockedOutflow {
                                 .row
                                 .getProviderPaymentId()));
         if (onItsPayment) {
-            pay(Objects.requireNonNull(job));
+            linkToRefund(Objects.requireNonNull(job));
         } else if (!paymentIds.isEmpty()) {
             row.setProviderPaymentId(paymentIds.getFirst());
             row.setOtherPaymentId(paymentIds.size() < 2 ? null : paymentIds.getLast());
@@ -289,7 +289,7 @@ public final class LockedOutflow {
                     .execute();
             List<LockedPayment> named =
                     LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), paymentIds);
-            belongTo(named.isEmpty() ? null : named.getFirst().row);
+            setPayment(named.isEmpty() ? null : named.getFirst().row);
             if (!Outflows.isLinkTrusted(before)) {
                 unlinkFromRefund();
             }
@@ -297,7 +297,7 @@ public final class LockedOutflow {
     }
 
     /** Moves the outflow to this payment, which unlinks it from any refund of another payment. Null for an unregistered payment. */
-    public void belongTo(@Nullable PaymentsRecord payment) {
+    public void setPayment(@Nullable PaymentsRecord payment) {
         boolean same = payment != null
                 && payment.getScope().equals(row.getScope())
                 && payment.getPaymentId().equals(row.getPaymentId());
@@ -309,11 +309,11 @@ public final class LockedOutflow {
     }
 
     /** Detaches the outflow from its payment, whose provider id is being corrected. A later registration of the old id gets it. */
-    void leave(String providerPaymentId) {
+    void detachFromPayment(String providerPaymentId) {
         if (row.getProviderPaymentId() == null) {
             row.setProviderPaymentId(providerPaymentId);
         }
-        belongTo(null);
+        setPayment(null);
     }
 
     /** See {@link Outflow#isHistory}. */
@@ -326,14 +326,14 @@ public final class LockedOutflow {
         if (outflow().isHistory()) {
             row.setSource(Outflow.Source.CALLER.word());
         }
-        pay(job);
+        linkToRefund(job);
         row.setAssigned(true);
         // A new counted_at invalidates an earlier both_owed, by which operators called the two different debts.
         row.setCountedAt(now);
     }
 
     /** Records that this outflow is the money of that refund, which must be locked. */
-    public void pay(RefundJobsRecord job) {
+    public void linkToRefund(RefundJobsRecord job) {
         if (paysAnotherRefund(job)) {
             unlinkFromRefund();
         }
@@ -355,7 +355,7 @@ public final class LockedOutflow {
     /** Records that the locked refund has succeeded as this outflow, in place of any outflow that it was booked as before. */
     public void bookAs(RefundJobsRecord job, Instant at) {
         boolean madeOutside = row.getJobId() == null && outflow().counts();
-        pay(job);
+        linkToRefund(job);
         row.setAssigned(row.getAssigned() || madeOutside);
         Outflows.unbook(sql, job);
         row.setBookedAt(at);
@@ -367,19 +367,19 @@ public final class LockedOutflow {
     }
 
     /** Sets the status that results from a hint. If the hint contradicts our records, {@link #save} makes a look-up due. */
-    public void hint(OutflowStatus status) {
-        needsNewLookUp |= status.isInDoubt();
-        set(status);
+    public void setStatusAfterHint(OutflowStatus status) {
+        needsNewLookUp |= status.hasContradictingHint();
+        setStatus(status);
     }
 
     /** Makes the outflow be looked up periodically from now on, even after a proof. */
-    public void watch() {
+    public void startPolling() {
         row.setWatched(true);
         needsNewLookUp |= row.getNextLookUpAt() == null;
     }
 
-    public void set(OutflowStatus status) {
-        Outflows.store(row, status);
+    public void setStatus(OutflowStatus status) {
+        Outflows.setStatus(row, status);
     }
 
     /** Ends a look-up. The next one is due after {@code wait} if one is needed; null for none. */
@@ -408,7 +408,7 @@ public final class LockedOutflow {
      * which the balance, a case or an operator's decision depends.
      */
     public boolean save() {
-        Outflow was = Outflows.of(before);
+        Outflow was = Outflows.toOutflow(before);
         // An outflow may begin to count long after we first heard of it, so keep the earliest time at which it existed.
         if (was.kind() == Outflow.Kind.REFUND) {
             keepEarliestCreationTime(before.getHintedAt());
@@ -419,8 +419,8 @@ public final class LockedOutflow {
         Outflow is = outflow();
         boolean moved = !paymentKey(before).equals(paymentKey(row));
         boolean changed = moved
-                || !was.facts().equals(is.facts())
-                || was.isReversedButInDoubt() != is.isReversedButInDoubt()
+                || !was.fingerprint().equals(is.fingerprint())
+                || was.isReversedButContradicted() != is.isReversedButContradicted()
                 || was.status().isOverdue() != is.status().isOverdue()
                 || (isDatedEarlier(was, is)
                         && (row.getBookedAt() == null
@@ -466,7 +466,7 @@ public final class LockedOutflow {
     private void updatePayments(boolean changed, boolean moved) {
         LockedPayment left = lockPayment(sql, before);
         if (left != null && moved) {
-            left.recount();
+            left.markForRecount();
         }
         LockedPayment payment = payment();
         if (payment == null) {
@@ -474,33 +474,33 @@ public final class LockedOutflow {
         }
         Long pays = row.getJobId();
         if (!changed) {
-            payment.forgetBooks();
+            payment.invalidateBooks();
         } else if (pays != null && (left == null || pays.equals(before.getJobId()))) {
-            payment.change(pays, books -> books.with(outflow()));
+            payment.applyRefundChange(pays, books -> books.with(outflow()));
         } else {
-            payment.recount();
+            payment.markForRecount();
         }
     }
 
     private static boolean isDatedEarlier(Outflow was, Outflow is) {
-        Instant madeBy = is.madeBy();
+        Instant madeBy = is.createdNoLaterThan();
         return madeBy != null && is.isConfirmed() && !was.leftBefore(madeBy.plusNanos(1));
     }
 
     private void keepEarliestCreationTime(@Nullable Instant time) {
-        if (time != null && time.isBefore(Objects.requireNonNullElse(row.getMadeBy(), now))) {
-            row.setMadeBy(time);
+        if (time != null && time.isBefore(Objects.requireNonNullElse(row.getCreatedNoLaterThan(), now))) {
+            row.setCreatedNoLaterThan(time);
         }
     }
 
     /** Whether {@link #save} has left {@code attempt} as it was, so that the report changed no fact and caused no look-up. */
-    public boolean isAsBefore() {
+    public boolean isUnchanged() {
         return row.getAttempt().equals(before.getAttempt());
     }
 
     /** Whether the outflow was confirmed when it was locked, and is reversed now. */
     public boolean isNewlyReversed() {
-        return Outflows.of(before).isConfirmed() && !outflow().counts();
+        return Outflows.toOutflow(before).isConfirmed() && !outflow().counts();
     }
 
     /** The outflow's locked payment; null if that is unknown or not registered. */

@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A payment, locked for one transaction. Every transaction that can move or stop money takes this lock first, decides on the payment's
- * {@link PaymentBooks}, and leaves the balance and the cases to {@link #write}, which runs before the commit. Not thread-safe.
+ * {@link PaymentBooks}, and leaves the balance and the cases to {@link #flush}, which runs before the commit. Not thread-safe.
  *
  * <p>A transaction waits only for its first lock, so two transactions cannot deadlock. For example, a webhook moves a refund from one
  * payment to another, and the second payment is busy. The transaction then starts again, and locks both in the order of their ids.
  */
 public final class LockedPayment {
 
-    /** The columns that a query must select first, so that {@link #of(DSLContext, ResultSet)} can read its rows. */
+    /** The columns that a query must select first, so that {@link #fromLockedRow(DSLContext, ResultSet)} can read its rows. */
     public static final String COLUMNS = PlainSql.columns(PAYMENTS) + ", UTC_TIMESTAMP(6)";
 
     // MySQL's error for NOWAIT. MariaDB reports a lock-wait time-out.
@@ -65,7 +65,7 @@ public final class LockedPayment {
 
     /** The payments that one transaction has locked. */
     private static final class Locks {
-        final Map<Payment.At, LockedPayment> held = new HashMap<>();
+        final Map<Payment.ProviderRef, LockedPayment> held = new HashMap<>();
         boolean isFirst = true;
 
         static Locks of(DSLContext sql) {
@@ -74,7 +74,7 @@ public final class LockedPayment {
     }
 
     /** Call it before taking a row lock. Returns true for the transaction's first lock, which is the only one that it may wait for. */
-    public static boolean takeFirstLock(DSLContext sql) {
+    public static boolean noteLockAndMayWait(DSLContext sql) {
         Locks locks = Locks.of(sql);
         boolean isFirst = locks.isFirst;
         locks.isFirst = false;
@@ -88,8 +88,8 @@ public final class LockedPayment {
                 return held;
             }
         }
-        Supplier<List<Payment.At>> wanted = () -> Stream.ofNullable(Balances.find(sql, scope, paymentId))
-                .map(Balances::at)
+        Supplier<List<Payment.ProviderRef>> wanted = () -> Stream.ofNullable(PaymentTables.find(sql, scope, paymentId))
+                .map(PaymentTables::providerRef)
                 .toList();
         List<LockedPayment> found =
                 lock(sql, "payments WHERE scope = ? AND payment_id = ?", List.of(scope, paymentId), wanted);
@@ -97,13 +97,13 @@ public final class LockedPayment {
     }
 
     /** Locks these payments of the caller, and skips those that are unregistered or locked by others. Returns them by payment id. */
-    public static Map<String, LockedPayment> lockFree(DSLContext sql, String scope, List<String> paymentIds) {
-        takeFirstLock(sql);
+    public static Map<String, LockedPayment> lockSkippingBusy(DSLContext sql, String scope, List<String> paymentIds) {
+        noteLockAndMayWait(sql);
         return PlainSql.list(
                         sql,
                         "SELECT " + COLUMNS + " FROM payments FORCE INDEX (PRIMARY) WHERE scope = ? AND payment_id IN ("
                                 + PlainSql.parameters(paymentIds.size()) + ") FOR UPDATE SKIP LOCKED",
-                        row -> of(sql, row),
+                        row -> fromLockedRow(sql, row),
                         Stream.concat(Stream.of(scope), paymentIds.stream()).toArray())
                 .stream()
                 .collect(Collectors.toMap(payment -> payment.row.getPaymentId(), payment -> payment));
@@ -114,7 +114,7 @@ public final class LockedPayment {
     }
 
     /** Locks the payment with this id at the provider; null if it is not registered. */
-    public static @Nullable LockedPayment lock(DSLContext sql, Payment.At at) {
+    public static @Nullable LockedPayment lock(DSLContext sql, Payment.ProviderRef at) {
         List<LockedPayment> found = lock(sql, at.provider(), at.account(), List.of(at.providerPaymentId()));
         return found.isEmpty() ? null : found.getFirst();
     }
@@ -122,13 +122,13 @@ public final class LockedPayment {
     /** Locks those of an account's payments that are registered. An uncommitted registration counts as a lock held by others. */
     public static List<LockedPayment> lock(
             DSLContext sql, String provider, String account, Collection<String> providerPaymentIds) {
-        Map<Payment.At, LockedPayment> held = Locks.of(sql).held;
-        List<Payment.At> named = providerPaymentIds.stream()
+        Map<Payment.ProviderRef, LockedPayment> held = Locks.of(sql).held;
+        List<Payment.ProviderRef> named = providerPaymentIds.stream()
                 .distinct()
                 .sorted()
-                .map(id -> new Payment.At(provider, account, id))
+                .map(id -> new Payment.ProviderRef(provider, account, id))
                 .toList();
-        List<Payment.At> missing =
+        List<Payment.ProviderRef> missing =
                 named.stream().filter(at -> !held.containsKey(at)).toList();
         if (!missing.isEmpty()) {
             List<String> values = new ArrayList<>(List.of(provider, account));
@@ -142,23 +142,23 @@ public final class LockedPayment {
     }
 
     private static List<LockedPayment> lock(
-            DSLContext sql, String from, List<String> values, Supplier<List<Payment.At>> wanted) {
-        boolean mayWait = takeFirstLock(sql);
+            DSLContext sql, String from, List<String> values, Supplier<List<Payment.ProviderRef>> wanted) {
+        boolean mayWait = noteLockAndMayWait(sql);
         try {
             return PlainSql.list(
                     sql,
                     "SELECT " + COLUMNS + " FROM " + from + (mayWait ? " FOR UPDATE" : " FOR UPDATE NOWAIT"),
-                    row -> of(sql, row),
+                    row -> fromLockedRow(sql, row),
                     values.toArray());
         } catch (DataAccessException e) {
             if (mayWait || !LOCK_BUSY_ERRORS.contains(Transactions.errorCode(e))) {
                 throw e;
             }
             // All payments of one transaction belong to the same provider account.
-            List<Payment.At> all = Stream.concat(wanted.get().stream(), Locks.of(sql).held.keySet().stream())
+            List<Payment.ProviderRef> all = Stream.concat(wanted.get().stream(), Locks.of(sql).held.keySet().stream())
                     .toList();
-            List<String> ids = all.stream().map(Payment.At::providerPaymentId).toList();
-            throw new Transactions.StartAgain(
+            List<String> ids = all.stream().map(Payment.ProviderRef::providerPaymentId).toList();
+            throw new Transactions.RestartTransactionException(
                     again -> lock(
                             again, all.getFirst().provider(), all.getFirst().account(), ids),
                     e);
@@ -166,12 +166,12 @@ public final class LockedPayment {
     }
 
     /** The payment in a row that this transaction has selected for update, and that begins with the {@link #COLUMNS}. */
-    public static LockedPayment of(DSLContext sql, ResultSet selected) throws SQLException {
+    public static LockedPayment fromLockedRow(DSLContext sql, ResultSet selected) throws SQLException {
         PaymentsRecord row = PlainSql.fill(new PaymentsRecord(), selected, 0);
         Instant now = selected.getTimestamp(row.size() + 1).toInstant();
-        return Locks.of(sql).held.computeIfAbsent(Balances.at(row), at -> {
+        return Locks.of(sql).held.computeIfAbsent(PaymentTables.providerRef(row), at -> {
             var payment = new LockedPayment(sql, row, now);
-            Transactions.beforeCommit(sql, payment::write);
+            Transactions.beforeCommit(sql, payment::flush);
             return payment;
         });
     }
@@ -181,35 +181,35 @@ public final class LockedPayment {
      * {@link DuplicateKeyException} if the caller's id or the provider's id of the payment is registered already.
      */
     public static StoredPayment insert(DSLContext sql, Payment payment) {
-        takeFirstLock(sql);
-        PaymentsRecord row = Balances.newRow(payment);
+        noteLockAndMayWait(sql);
+        PaymentsRecord row = PaymentTables.newRow(payment);
         sql.insertInto(PAYMENTS)
                 .set(row)
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
-        return applyEarlierReports(sql, payment.at())
-                ? lockExisting(sql, row.getScope(), row.getPaymentId()).stored()
+        return applyEarlierReports(sql, payment.providerRef())
+                ? lockExisting(sql, row.getScope(), row.getPaymentId()).snapshot()
                 : new StoredPayment(payment, 0, 0, 0, 0, false);
     }
 
     /** As {@link #insert}, for many payments of one account. Only a payment with earlier reports needs statements of its own. */
     public static void insertAll(DSLContext sql, List<Payment> payments) {
-        takeFirstLock(sql);
+        noteLockAndMayWait(sql);
         Instant now = DatabaseClock.read(sql);
-        List<PaymentsRecord> rows = payments.stream().map(Balances::newRow).toList();
+        List<PaymentsRecord> rows = payments.stream().map(PaymentTables::newRow).toList();
         rows.forEach(row -> row.setCreatedAt(now));
         PlainSql.insertAll(sql, rows);
-        Set<String> reported = idsWithEarlierReports(sql, payments.stream().map(Payment::at).toList());
+        Set<String> reported = idsWithEarlierReports(sql, payments.stream().map(Payment::providerRef).toList());
         payments.stream()
-                .map(Payment::at)
+                .map(Payment::providerRef)
                 .filter(at -> reported.contains(at.providerPaymentId()))
                 .forEach(at -> applyEarlierReports(sql, at));
     }
 
     /** The provider ids for which {@link #applyEarlierReports} may find something. FOR UPDATE waits for reports that are being stored. */
-    private static Set<String> idsWithEarlierReports(DSLContext sql, List<Payment.At> payments) {
-        Payment.At account = payments.getFirst();
-        Object[] ids = payments.stream().map(Payment.At::providerPaymentId).toArray();
+    private static Set<String> idsWithEarlierReports(DSLContext sql, List<Payment.ProviderRef> payments) {
+        Payment.ProviderRef account = payments.getFirst();
+        Object[] ids = payments.stream().map(Payment.ProviderRef::providerPaymentId).toArray();
         Object[] accountAndIds = Stream.concat(Stream.of(account.provider(), account.account()), Stream.of(ids))
                 .toArray();
         String among = " IN (" + PlainSql.parameters(ids.length) + ") FOR UPDATE";
@@ -232,17 +232,17 @@ public final class LockedPayment {
     }
 
     /** Applies what was reported about this provider id before it was registered. Returns whether there was anything. */
-    private static boolean applyEarlierReports(DSLContext sql, Payment.At at) {
-        boolean any = Outflows.adopt(sql, at);
-        any |= PaymentReads.adopt(sql, at);
-        any |= Disputes.applyEarlier(sql, at);
+    private static boolean applyEarlierReports(DSLContext sql, Payment.ProviderRef at) {
+        boolean any = Outflows.attachEarlierOutflows(sql, at);
+        any |= PaymentReads.applyEarlierRequest(sql, at);
+        any |= Disputes.applyEarlierReports(sql, at);
         return any;
     }
 
-    static void set(PaymentsRecord row, Payment payment) {
-        row.setProvider(payment.at().provider());
-        row.setProviderAccount(payment.at().account());
-        row.setProviderPaymentId(payment.at().providerPaymentId());
+    static void setRegistration(PaymentsRecord row, Payment payment) {
+        row.setProvider(payment.providerRef().provider());
+        row.setProviderAccount(payment.providerRef().account());
+        row.setProviderPaymentId(payment.providerRef().providerPaymentId());
         row.setCurrency(payment.captured().currency());
         row.setCapturedMinor(payment.captured().minor());
     }
@@ -251,37 +251,37 @@ public final class LockedPayment {
      * Replaces the registration. If the provider's id changes, the payment loses the outflows and disputes of the old id, and gets those of
      * the new id. Throws {@link DuplicateKeyException} if the new id is registered already.
      */
-    public void registerAs(Payment payment) {
-        boolean moves = !payment.at().equals(at());
+    public void replaceRegistration(Payment payment) {
+        boolean moves = !payment.providerRef().equals(providerRef());
         if (moves) {
             for (Outflow reported : allBooks().outflows()) {
                 LockedOutflow outflow = LockedOutflow.lock(sql, reported.id());
-                outflow.leave(row.getProviderPaymentId());
+                outflow.detachFromPayment(row.getProviderPaymentId());
                 outflow.save();
             }
             row.setDisputeOpen(false);
             row.setIdCorrectedAt(DatabaseClock.read(sql));
             // A read of the old id may be under way, and must not allow a send.
-            PaymentReads.outdate(this);
-            Locks.of(sql).held.remove(at());
-            Locks.of(sql).held.put(payment.at(), this);
+            PaymentReads.invalidateRunningReads(this);
+            Locks.of(sql).held.remove(providerRef());
+            Locks.of(sql).held.put(payment.providerRef(), this);
         }
-        set(row, payment);
-        recount();
-        write();
+        setRegistration(row, payment);
+        markForRecount();
+        flush();
         if (moves) {
-            applyEarlierReports(sql, payment.at());
+            applyEarlierReports(sql, payment.providerRef());
         }
     }
 
     /** The payment and its balance, as this transaction has left them so far. */
-    public StoredPayment stored() {
-        write();
+    public StoredPayment snapshot() {
+        flush();
         return StoredPayment.of(row);
     }
 
-    public Payment.At at() {
-        return Balances.at(row);
+    public Payment.ProviderRef providerRef() {
+        return PaymentTables.providerRef(row);
     }
 
     /** The origin of a report from this payment's account. */
@@ -301,11 +301,11 @@ public final class LockedPayment {
 
     /** As {@link #books()}, but every refund is listed individually. */
     public PaymentBooks allBooks() {
-        return canUseSummedBooks() ? Balances.books(sql, row) : books();
+        return canUseSummedBooks() ? PaymentTables.readBooks(sql, row) : books();
     }
 
     private PaymentBooks loadBooks(@Nullable Long refundId) {
-        books = canUseSummedBooks() ? Balances.summedBooks(sql, row, refundId) : Balances.books(sql, row);
+        books = canUseSummedBooks() ? PaymentTables.summedBooks(sql, row, refundId) : PaymentTables.readBooks(sql, row);
         return books;
     }
 
@@ -314,9 +314,9 @@ public final class LockedPayment {
     }
 
     /** Saves the queries of {@link #books} when the query that locked a refund has shown that the books need no other row. */
-    public void hasOnly(PaymentBooks.Refund stored) {
+    public void preloadOnlyRefund(PaymentBooks.Refund stored) {
         if (books == null && canUseSummedBooks()) {
-            books = Balances.summedBooks(row, List.of(stored), List.of());
+            books = PaymentTables.summedBooks(row, List.of(stored), List.of());
         }
     }
 
@@ -330,57 +330,57 @@ public final class LockedPayment {
      * Applies a change of one refund or of its outflows to the balance. Call it just before the changed row is written, because the books
      * may have to be read as they were.
      */
-    public void change(long refundId, UnaryOperator<PaymentBooks> change) {
+    public void applyRefundChange(long refundId, UnaryOperator<PaymentBooks> change) {
         PaymentBooks after = canUseSummedBooks() ? change.apply(books(refundId)) : null;
         if (after != null && after.isPlain()) {
             books = after;
-            Balances.set(row, after);
+            PaymentTables.setBalance(row, after);
         } else {
-            recount();
+            markForRecount();
         }
     }
 
-    /** Has the balance and cases recomputed from all rows before the commit. Use it for changes that {@link #change} does not cover. */
-    public void recount() {
+    /** Has the balance and cases recomputed from all rows before the commit. Use it for changes that {@link #applyRefundChange} does not cover. */
+    public void markForRecount() {
         needsRecount = true;
         books = null;
     }
 
     /** Drops the cached books, after a change that affects neither the balance nor a case. */
-    void forgetBooks() {
+    void invalidateBooks() {
         books = null;
     }
 
-    /** Performs the pending {@link #recount}s of several payments of one caller, reading all their books with the same queries. */
+    /** Performs the pending {@link #markForRecount}s of several payments of one caller, reading all their books with the same queries. */
     public static void recountTogether(DSLContext sql, String scope, Collection<LockedPayment> payments) {
         List<LockedPayment> pending =
                 payments.stream().filter(payment -> payment.needsRecount).toList();
         if (pending.isEmpty()) {
             return;
         }
-        Map<String, PaymentBooks> all = Balances.books(
+        Map<String, PaymentBooks> all = PaymentTables.readBooks(
                 sql, scope, pending.stream().map(payment -> payment.row).toList());
         for (LockedPayment payment : pending) {
             PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
             // A plain payment has no stored case, so the cases need storing only if a new one has appeared.
             if (!payment.row.getPlain() || !books.cases().isEmpty()) {
-                Cases.store(sql, payment.row, books.cases());
+                Cases.synchronize(sql, payment.row, books.cases());
             }
             payment.applyRecount(books);
         }
     }
 
     private void applyRecount(PaymentBooks all) {
-        Balances.set(row, all);
+        PaymentTables.setBalance(row, all);
         needsRecount = false;
         books = row.getPlain() ? null : all;
     }
 
     /** Writes the balance and the cases. It runs before every commit; call it earlier only to read them in the same transaction. */
-    public void write() {
+    public void flush() {
         if (needsRecount) {
             PaymentBooks all = books();
-            Cases.store(sql, row, all.cases());
+            Cases.synchronize(sql, row, all.cases());
             applyRecount(all);
         }
         PaymentReads.pollWhileDisputed(this);

@@ -38,7 +38,7 @@ public final class Outflows {
 
     private Outflows() {}
 
-    public static Condition is(String provider, String account, Outflow.Kind kind, String reference) {
+    public static Condition hasReference(String provider, String account, Outflow.Kind kind, String reference) {
         return ofAccount(provider, account, kind).and(OUTFLOWS.REFERENCE.eq(reference));
     }
 
@@ -55,7 +55,7 @@ public final class Outflows {
 
     /** The provider's refund of that id, read without a lock; null if we never heard of it. */
     public static @Nullable OutflowsRecord findRefund(DSLContext sql, String provider, String account, String id) {
-        return sql.fetchOne(OUTFLOWS, is(provider, account, Outflow.Kind.REFUND, id));
+        return sql.fetchOne(OUTFLOWS, hasReference(provider, account, Outflow.Kind.REFUND, id));
     }
 
     /**
@@ -92,7 +92,7 @@ public final class Outflows {
         return row.getProven() != null
                 || row.getBookedAt() != null
                 || row.getAssigned()
-                || !of(row).source().isRefutable();
+                || !toOutflow(row).source().isRefutable();
     }
 
     /** Whether the report names a registered payment of the outflow's account other than this one. */
@@ -103,7 +103,7 @@ public final class Outflows {
                 PAYMENTS.PROVIDER.eq(row.getProvider()),
                 PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
                 PAYMENTS.PROVIDER_PAYMENT_ID.in(told.providerPaymentIds()),
-                Balances.is(scope, paymentId).not());
+                PaymentTables.isPayment(scope, paymentId).not());
     }
 
     /** Since when the payment has an unexplained amount, which may be this outside refund before its id was known; null if it has none. */
@@ -129,10 +129,10 @@ public final class Outflows {
                 .toList();
     }
 
-    public static Outflow of(OutflowsRecord row) {
-        OutflowStatus.Doubt doubt = row.getHint() == null
+    public static Outflow toOutflow(OutflowsRecord row) {
+        OutflowStatus.OpenHint doubt = row.getHint() == null
                 ? null
-                : new OutflowStatus.Doubt(
+                : new OutflowStatus.OpenHint(
                         Status.of(row.getHint()),
                         row.getHintRefutable(),
                         row.getHintedAt(),
@@ -152,18 +152,18 @@ public final class Outflows {
                         doubt),
                 Worded.parse(Outflow.Source.class, row.getSource()),
                 row.getWatched(),
-                row.getMadeBy(),
+                row.getCreatedNoLaterThan(),
                 row.getCountedAt(),
                 row.getConfirmedAt());
     }
 
-    static void store(OutflowsRecord row, OutflowStatus status) {
-        OutflowStatus.Doubt doubt = status.doubt();
+    static void setStatus(OutflowsRecord row, OutflowStatus status) {
+        OutflowStatus.OpenHint doubt = status.openHint();
         row.setState(status.state().word());
         row.setProven(status.proven() == null ? null : status.proven().word());
         row.setOverruled(status.overruled());
         row.setWatched(row.getWatched() || status.overruled());
-        row.setHint(doubt == null ? null : doubt.says().word());
+        row.setHint(doubt == null ? null : doubt.reportedStatus().word());
         row.setHintRefutable(doubt != null && doubt.refutable());
         row.setHintedAt(doubt == null ? null : doubt.since());
         row.setDenials(doubt == null ? 0 : doubt.denials());
@@ -184,12 +184,12 @@ public final class Outflows {
      * Questions the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then so does the
      * provider. That may be one dispute or two. No look-up can tell, so it ends as a case for operators.
      */
-    public static void doubtCallersLosses(LockedPayment payment) {
+    public static void questionCallerReportedLosses(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
-            if (loss.isCallersLoss() && loss.counts()) {
+            if (loss.isCallerReportedLoss() && loss.counts()) {
                 LockedOutflow outflow = LockedOutflow.lock(payment.sql, loss.id());
-                outflow.hint(
-                        outflow.outflow().status().hinted(ReportedRefund.Status.FAILED, false, true, outflow.now()));
+                outflow.setStatusAfterHint(
+                        outflow.outflow().status().afterHint(ReportedRefund.Status.FAILED, false, true, outflow.now()));
                 outflow.save();
             }
         }
@@ -200,7 +200,7 @@ public final class Outflows {
      * counts 20.00 as an unexplained outflow. If the total has no new money, a read of the payment is requested instead. Returns false if
      * the total was known, in which case at most a background read is scheduled.
      */
-    public static boolean hint(LockedPayment locked, Origin origin, PaymentHint hint) {
+    public static boolean applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
         Money total = hint.refunded();
         Money unexplained = total;
@@ -209,7 +209,7 @@ public final class Outflows {
                 return false;
             }
             unexplained =
-                    new Money(Math.min(locked.books().unexplained(total.minor()), Money.MAX_MINOR), total.currency());
+                    new Money(Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
         }
         // The total has no new money, but it may hide a returned refund: alone if it is lower, or offset by a new
         // refund.
@@ -218,7 +218,7 @@ public final class Outflows {
             return true;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
-        countUnexplained(locked, hint.disputeId() == null ? origin : origin.as(Outflow.Source.BANK), reference, unexplained);
+        countUnexplained(locked, hint.disputeId() == null ? origin : origin.with(Outflow.Source.BANK), reference, unexplained);
         return true;
     }
 
@@ -252,10 +252,10 @@ public final class Outflows {
      */
     public static void compareTotal(LockedPayment payment, Origin origin, Money total) {
         if (payment.books().hasUndecidedExcess(total)) {
-            hint(payment, origin, new PaymentHint(List.of(), total));
+            applyPaymentHint(payment, origin, new PaymentHint(List.of(), total));
             LockedOutflow excess = LockedOutflow.lockOrAdd(
                     payment.sql, origin, Outflow.Kind.UNEXPLAINED, payment.row.getProviderPaymentId());
-            excess.set(excess.outflow().status().overdue());
+            excess.setStatus(excess.outflow().status().withOverdueHint());
             excess.save();
         }
     }
@@ -264,27 +264,27 @@ public final class Outflows {
      * Handles the event that a payment was never collected, by counting the whole payment as an outflow so that nothing is refunded. If the
      * payment is not registered, the outflow waits for its registration.
      */
-    public static void uncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
-        Origin origin = from.as(Outflow.Source.UNCOLLECTED);
+    public static void countUncollected(DSLContext sql, Origin from, WebhookMessage.Uncollected event) {
+        Origin origin = from.with(Outflow.Source.UNCOLLECTED);
         String id = event.providerPaymentId();
         String reference = Outflow.unexplainedReference(id, event.eventType());
-        LockedPayment payment = LockedPayment.lock(sql, new Payment.At(origin.provider(), origin.account(), id));
+        LockedPayment payment = LockedPayment.lock(sql, new Payment.ProviderRef(origin.provider(), origin.account(), id));
         if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
             countUnexplained(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
             LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
-            orphan.learn(new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
+            orphan.applyReport(new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
             orphan.save();
         }
     }
 
-    /** Reverses the outflow that {@link #uncollected} has counted, even if operators have confirmed it meanwhile. */
-    public static void collected(DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
+    /** Reverses the outflow that {@link #countUncollected} has counted, even if operators have confirmed it meanwhile. */
+    public static void reverseUncollected(DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
         String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
-        Long id = sql.fetchValue(OUTFLOWS.ID, is(provider, account, Outflow.Kind.UNEXPLAINED, reference));
+        Long id = sql.fetchValue(OUTFLOWS.ID, hasReference(provider, account, Outflow.Kind.UNEXPLAINED, reference));
         if (id != null) {
             LockedOutflow outflow = LockedOutflow.lock(sql, id);
-            outflow.set(OutflowStatus.NONE);
+            outflow.setStatus(OutflowStatus.NONE);
             outflow.save();
         }
     }
@@ -302,7 +302,7 @@ public final class Outflows {
     private static void countUnexplained(LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
-        outflow.belongTo(payment.row);
+        outflow.setPayment(payment.row);
         if (!was.counts()
                 || unexplained == null
                 || (was.amount() != null && was.amount().minor() < unexplained.minor())) {
@@ -310,12 +310,12 @@ public final class Outflows {
         }
         // All hints with this reference share one row, so a dismissal of an earlier hint must not apply to this one.
         OutflowStatus status = was.counts() ? was.status() : OutflowStatus.NONE;
-        outflow.hint(status.hinted(Status.UNKNOWN, false, true, outflow.now()));
+        outflow.setStatusAfterHint(status.afterHint(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();
     }
 
     /** Attaches the outflows that were reported before this transaction registered the payment. Returns whether there are any. */
-    static boolean adopt(DSLContext sql, Payment.At at) {
+    static boolean attachEarlierOutflows(DSLContext sql, Payment.ProviderRef at) {
         // FOR UPDATE waits for an outflow that is being stored. UNION instead of OR, so that each half locks by its own
         // index.
         String half = "(SELECT id, provider, provider_account, scope FROM outflows WHERE %s = ? FOR UPDATE)";
@@ -337,7 +337,7 @@ public final class Outflows {
             if (isUncollected && isUncapturedRemainder(outflow.outflow().amount(), payment)) {
                 continue;
             }
-            outflow.belongTo(payment);
+            outflow.setPayment(payment);
             if (isUncollected) {
                 outflow.setAmount(null);
             }

@@ -2,7 +2,7 @@ package dev.refundfence.store.payment;
 
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
-import dev.refundfence.store.outbox.RefundEvent;
+import dev.refundfence.store.outbox.OutboxWriter;
 import java.time.Instant;
 import java.util.Objects;
 import org.jooq.DSLContext;
@@ -14,27 +14,27 @@ final class OutsideEvents {
 
     /** {@code moved}: whether {@code before} and {@code after} belong to different payments. */
     static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
-        if (Outflows.of(after).isHistory()) {
+        if (Outflows.toOutflow(after).isHistory()) {
             // The caller declared this earlier refund itself, so it needs no event.
             return;
         }
         boolean wasOutside = isPublished(before);
         boolean isOutside = isPublished(after);
         if (wasOutside && (!isOutside || moved)) {
-            RefundEvent.publish(sql, "outside.reversed", before, Outflow.State.REVERSED, now);
+            OutboxWriter.publish(sql, "outside.reversed", before, Outflow.State.REVERSED, now);
         }
-        Outflow is = Outflows.of(after);
+        Outflow is = Outflows.toOutflow(after);
         if (isOutside
-                && (!wasOutside || moved || !Objects.equals(Outflows.of(before).amount(), is.amount()))) {
-            RefundEvent.publish(sql, "outside.booked", after, is.state(), now);
+                && (!wasOutside || moved || !Objects.equals(Outflows.toOutflow(before).amount(), is.amount()))) {
+            OutboxWriter.publish(sql, "outside.booked", after, is.state(), now);
         }
     }
 
     /** A provider's refund that pays one of the caller's refunds is left out, because that refund has its own events. */
     private static boolean isPublished(OutflowsRecord row) {
-        Outflow outflow = Outflows.of(row);
+        Outflow outflow = Outflows.toOutflow(row);
         return row.getScope() != null
                 && outflow.isConfirmed()
-                && (outflow.pays() == null || outflow.kind() != Outflow.Kind.REFUND);
+                && (outflow.paysRefundId() == null || outflow.kind() != Outflow.Kind.REFUND);
     }
 }

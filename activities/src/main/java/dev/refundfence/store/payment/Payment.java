@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scope the caller
  * @param paymentId the caller's own id; same form as an operation key
- * @param at the payment's identity at its provider
+ * @param providerRef the payment's identity at its provider
  * @param captured how much; more than zero, at most {@link Money#MAX_MINOR}
  */
-public record Payment(Scope scope, String paymentId, At at, Money captured) {
+public record Payment(Scope scope, String paymentId, ProviderRef providerRef, Money captured) {
 
     /**
      * Identifies a payment at its provider.
@@ -23,12 +23,12 @@ public record Payment(Scope scope, String paymentId, At at, Money captured) {
      * @param account the merchant account, mode and region that it was taken with
      * @param providerPaymentId the provider's id of it
      */
-    public record At(String provider, String account, String providerPaymentId) {}
+    public record ProviderRef(String provider, String account, String providerPaymentId) {}
 
     /** The query for reading this payment at its provider. {@link PaymentQuery} explains the parameters. */
     public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {
         var amount = new Money(amountMinor, captured.currency());
         return new PaymentQuery(
-                at.provider(), at.account(), at.providerPaymentId(), amount, key, knownRefundedMinor, captured);
+                providerRef.provider(), providerRef.account(), providerRef.providerPaymentId(), amount, key, knownRefundedMinor, captured);
     }
 }

@@ -49,21 +49,21 @@ public final class PaymentReads {
 
     /** Makes a read due and stops the payment's sends, until a read explains the payment or operators accept its case. */
     public static void request(LockedPayment payment) {
-        insertRequest(payment.sql, payment.at());
-        outdate(payment);
+        insertRequest(payment.sql, payment.providerRef());
+        invalidateRunningReads(payment);
         schedule(payment);
-        payment.recount();
+        payment.markForRecount();
     }
 
     /** As {@link #request}, for a payment that was just found to be unregistered. The request takes effect when it is registered. */
-    public static void requestOnceRegistered(DSLContext sql, Payment.At at) {
+    public static void requestOnceRegistered(DSLContext sql, Payment.ProviderRef at) {
         insertRequest(sql, at);
         // Look for the payment again, because a concurrent registration may have missed this request.
         Optional.ofNullable(LockedPayment.lock(sql, at)).ifPresent(PaymentReads::request);
     }
 
     /** Requests a read of each payment with these ids that does not have the outflow: reports disagree, and it can count on only one. */
-    static void requestIfPassedOver(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
+    static void requestForOtherNamedPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
         List<LockedPayment> named =
                 LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
         named.stream()
@@ -74,16 +74,16 @@ public final class PaymentReads {
             providerPaymentIds.stream()
                     .filter(id -> !Outflows.paymentIds(row).contains(id))
                     .forEach(id -> requestOnceRegistered(
-                            sql, new Payment.At(row.getProvider(), row.getProviderAccount(), id)));
+                            sql, new Payment.ProviderRef(row.getProvider(), row.getProviderAccount(), id)));
         }
     }
 
     /** Applies a request that came before this transaction registered the payment. Returns whether there is one. */
-    static boolean adopt(DSLContext sql, Payment.At at) {
+    static boolean applyEarlierRequest(DSLContext sql, Payment.ProviderRef at) {
         // FOR UPDATE waits for a request that another transaction is storing.
         boolean isRequested = sql.selectOne()
                         .from(READ_REQUESTS)
-                        .where(Balances.is(READ_REQUESTS, at))
+                        .where(PaymentTables.isPayment(READ_REQUESTS, at))
                         .forUpdate()
                         .fetchOne()
                 != null;
@@ -99,7 +99,7 @@ public final class PaymentReads {
     }
 
     /** Raises the read version, so that reads which have already begun no longer count. */
-    static void outdate(LockedPayment payment) {
+    static void invalidateRunningReads(LockedPayment payment) {
         payment.row.setReadVersion(payment.row.getReadVersion() + 1);
     }
 
@@ -115,23 +115,23 @@ public final class PaymentReads {
     public static void endRequest(LockedPayment payment) {
         if (payment.sql
                         .deleteFrom(READ_REQUESTS)
-                        .where(Balances.is(READ_REQUESTS, payment.at()))
+                        .where(PaymentTables.isPayment(READ_REQUESTS, payment.providerRef()))
                         .execute()
                 > 0) {
-            payment.recount();
+            payment.markForRecount();
         }
     }
 
     /** Whether the payment has an open read request, and whether that is overdue. */
-    static PaymentBooks.Read needed(DSLContext sql, PaymentsRecord payment) {
+    static PaymentBooks.ReadState requestState(DSLContext sql, PaymentsRecord payment) {
         // Every request raises read_version, so a payment with version 0 needs no query.
         Boolean overdue = payment.getReadVersion() == 0
                 ? null
-                : sql.fetchValue(READ_REQUESTS.OVERDUE, Balances.is(READ_REQUESTS, Balances.at(payment)));
+                : sql.fetchValue(READ_REQUESTS.OVERDUE, PaymentTables.isPayment(READ_REQUESTS, PaymentTables.providerRef(payment)));
         if (overdue == null) {
-            return PaymentBooks.Read.NOT_NEEDED;
+            return PaymentBooks.ReadState.NOT_NEEDED;
         }
-        return overdue ? PaymentBooks.Read.OVERDUE : PaymentBooks.Read.AWAITED;
+        return overdue ? PaymentBooks.ReadState.OVERDUE : PaymentBooks.ReadState.AWAITED;
     }
 
     /** A read that is under way. {@code version} and {@code leaseUntil} are the payment's read version and due time as the claim left them. */
@@ -148,34 +148,34 @@ public final class PaymentReads {
             }
             // A provider that only lists refunds is read for an open request, but not to poll a dispute, which it
             // cannot show.
-            if (!contract.terms().readsPayment()
-                    && (!contract.showsOutflows() || needed(sql, row) == PaymentBooks.Read.NOT_NEEDED)) {
+            if (!contract.capabilities().readsPayment()
+                    && (!contract.showsOutflows() || requestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
                 row.setReadDueAt(null);
                 markOverdue(payment);
                 return Optional.empty();
             }
             row.setReadDueAt(now.plus(Collections.max(List.of(lease, contract.longestCall()))));
-            return Optional.of(new Claim(Balances.payment(row), row.getReadVersion(), row.getReadDueAt()));
+            return Optional.of(new Claim(PaymentTables.toPayment(row), row.getReadVersion(), row.getReadDueAt()));
         });
     }
 
     /** Ends a read whose refunds and disputes are stored already, and schedules the next one if any is needed. */
-    public void conclude(Claim claim, PaymentRead read, ProviderContract contract) {
+    public void finish(Claim claim, PaymentRead read, ProviderContract contract) {
         transactions.write(sql -> {
-            LockedPayment payment = LockedPayment.lock(sql, claim.payment().at());
+            LockedPayment payment = LockedPayment.lock(sql, claim.payment().providerRef());
             if (payment == null) {
                 // The caller has corrected the payment's provider id during the read.
                 return false;
             }
-            if (read instanceof PaymentRead.Shown shown && shown.refunds() != PaymentRead.Refunds.EXPLAINED) {
+            if (read instanceof PaymentRead.Described shown && shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
                 countUnlisted(payment, shown.hint());
-            } else if (read instanceof PaymentRead.Shown && payment.row.getReadVersion() == claim.version()) {
+            } else if (read instanceof PaymentRead.Described && payment.row.getReadVersion() == claim.version()) {
                 endRequest(payment);
             }
             Instant now = DatabaseClock.read(sql);
             Instant requestedAt = sql.fetchValue(
                     READ_REQUESTS.REQUESTED_AT,
-                    Balances.is(READ_REQUESTS, claim.payment().at()));
+                    PaymentTables.isPayment(READ_REQUESTS, claim.payment().providerRef()));
             if (requestedAt != null
                     && !now.isBefore(requestedAt.plus(contract.timeLimits().unknownFor()))) {
                 markOverdue(payment);
@@ -192,7 +192,7 @@ public final class PaymentReads {
     /** Counts the part of the provider's refunded total that neither our records nor the provider's list of refunds explain. */
     private static void countUnlisted(LockedPayment payment, @Nullable PaymentHint seen) {
         if (seen != null && payment.books().hasUndecidedExcess(seen.refunded())) {
-            Outflows.hint(payment, payment.origin(Outflow.Source.LOOKUP, Origin.Grade.HINT, true), seen);
+            Outflows.applyPaymentHint(payment, payment.origin(Outflow.Source.LOOKUP, Origin.Grade.HINT, true), seen);
         }
     }
 
@@ -206,20 +206,20 @@ public final class PaymentReads {
         ProviderContract.TimeLimits limits = contract.timeLimits();
         // Retry only after a temporary failure. A payment that the provider does not know would be read for ever.
         boolean mayAnswerLater = read instanceof PaymentRead.NoAnswer none
-                && SendRules.consequence(none.notSent().reason()).effect().passes();
+                && SendRules.consequence(none.notSent().reason()).effect().isTemporary();
         if (requestedAt != null || mayAnswerLater) {
             Duration longest = limits.polling().getLast();
             Duration waited = requestedAt == null ? longest : Duration.between(requestedAt, now);
-            return Backoff.atLeastAsAsked(
+            return Backoff.atLeastRetryAfter(
                     Collections.max(List.of(limits.polling().getFirst(), Collections.min(List.of(waited, longest)))),
                     read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
         }
         // A provider without idempotency keys sends no webhook for a send that arrives late, or for a dashboard refund
         // that duplicates a transfer. So read when the send can no longer arrive, and then at growing intervals.
-        Instant since = contract.goesByDifference() ? lastUnpaidSendOrTransfer(payment) : null;
+        Instant since = contract.looksUpByDifference() ? lastUnpaidSendOrTransfer(payment) : null;
         return since == null || now.isAfter(since.plus(limits.pendingFor()))
                 ? null
-                : Collections.max(List.of(contract.sendShowsWithin(), Duration.between(since, now)));
+                : Collections.max(List.of(contract.sendVisibleWithin(), Duration.between(since, now)));
     }
 
     /** When a refund whose send may have been executed last ended unpaid, or a transfer was last confirmed; null if never. */
@@ -229,7 +229,7 @@ public final class PaymentReads {
                 .sql
                 .select(REFUND_JOBS.ID, REFUND_JOBS.CLOSED_AT)
                 .from(REFUND_JOBS)
-                .where(Balances.refundsOf(payment.row), REFUND_JOBS.CLOSED_AT.isNotNull())
+                .where(PaymentTables.refundsOf(payment.row), REFUND_JOBS.CLOSED_AT.isNotNull())
                 .fetch()
                 .stream()
                 .filter(job -> books.refund(job.value1()).mayBePaidLate())
@@ -244,14 +244,14 @@ public final class PaymentReads {
         int marked = payment.sql
                 .update(READ_REQUESTS)
                 .set(READ_REQUESTS.OVERDUE, true)
-                .where(Balances.is(READ_REQUESTS, payment.at()), READ_REQUESTS.OVERDUE.isFalse())
+                .where(PaymentTables.isPayment(READ_REQUESTS, payment.providerRef()), READ_REQUESTS.OVERDUE.isFalse())
                 .execute();
         if (marked > 0) {
-            payment.recount();
+            payment.markForRecount();
         }
     }
 
-    private static void insertRequest(DSLContext sql, Payment.At at) {
+    private static void insertRequest(DSLContext sql, Payment.ProviderRef at) {
         // The update changes nothing, but takes the exclusive lock. INSERT IGNORE would take a shared one and deadlock.
         sql.execute(
                 "INSERT INTO read_requests (provider, provider_account, provider_payment_id, requested_at)"

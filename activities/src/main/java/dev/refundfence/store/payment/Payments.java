@@ -46,7 +46,7 @@ public final class Payments implements KnownPayments {
         /** The payment and its balance as that row has them. */
         public static StoredPayment of(PaymentsRecord row) {
             return new StoredPayment(
-                    Balances.payment(row),
+                    PaymentTables.toPayment(row),
                     row.getReservedMinor(),
                     row.getRefundedMinor(),
                     row.getOutsideMinor(),
@@ -56,26 +56,26 @@ public final class Payments implements KnownPayments {
     }
 
     @Override
-    public Optional<StoredPayment> find(Payment.At at) {
+    public Optional<StoredPayment> find(Payment.ProviderRef at) {
         return transactions
-                .read(sql -> sql.fetchOptional(PAYMENTS, Balances.is(PAYMENTS, at)))
+                .read(sql -> sql.fetchOptional(PAYMENTS, PaymentTables.isPayment(PAYMENTS, at)))
                 .map(StoredPayment::of);
     }
 
     @Override
     public Optional<StoredPayment> find(Scope scope, String paymentId) {
-        PaymentsRecord row = transactions.read(sql -> Balances.find(sql, scope.value(), paymentId));
+        PaymentsRecord row = transactions.read(sql -> PaymentTables.find(sql, scope.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
     /** The payment's newest outflows that are not explained by one of the caller's refunds. Empty if the caller has no such payment. */
-    public List<PaymentBooks.Entry> outsideMoney(Scope scope, String paymentId, int limit) {
+    public List<PaymentBooks.OutflowEntry> outsideMoney(Scope scope, String paymentId, int limit) {
         return transactions.read(sql -> {
-            PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
+            PaymentsRecord payment = PaymentTables.find(sql, scope.value(), paymentId);
             if (payment == null) {
                 return List.of();
             }
-            PaymentBooks books = Balances.books(sql, payment);
+            PaymentBooks books = PaymentTables.readBooks(sql, payment);
             return books.outflows().reversed().stream()
                     .filter(outflow -> !books.isAccountedFor(outflow))
                     .filter(outflow -> outflow.counts() || outflow.kind() != Outflow.Kind.UNEXPLAINED)

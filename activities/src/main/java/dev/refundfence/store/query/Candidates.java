@@ -73,7 +73,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
             Range ofBatch = new Range("ix_refund_jobs_batch_created", REFUND_JOBS.BATCH_ID.eq(ids.batchId()));
             return byRequestTime(filter, List.of(ofBatch), ADJACENT_WINDOW_SIZE);
         }
-        if (filter.givenBack()) {
+        if (filter.paidOnly()) {
             Range booked = new Range(OUTFLOWS.forceIndex("ix_outflows_booked"), OUTFLOWS.BOOKED_AT.isNotNull());
             Condition period = within(OUTFLOWS.BOOKED_AT, filter.from(), filter.until());
             return new Candidates(List.of(booked), OUTFLOWS.BOOKED_AT, OUTFLOWS.JOB_ID, period, ADJACENT_WINDOW_SIZE);
@@ -87,7 +87,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     // Orders by the time of the request. A filter on the time of booking gives no lower bound for that time, because a
     // refund may have been requested long before it was booked.
     private static Candidates byRequestTime(RefundFilter filter, List<Range> ranges, int size) {
-        Condition period = within(REFUND_JOBS.CREATED_AT, filter.givenBack() ? null : filter.from(), filter.until());
+        Condition period = within(REFUND_JOBS.CREATED_AT, filter.paidOnly() ? null : filter.from(), filter.until());
         return new Candidates(ranges, REFUND_JOBS.CREATED_AT, REFUND_JOBS.ID, period, size);
     }
 

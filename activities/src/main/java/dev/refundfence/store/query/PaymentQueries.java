@@ -9,7 +9,7 @@ import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payments.StoredPayment;
@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads payments for operators. No decision is based on these reads. Thread-safe. */
 public record PaymentQueries(Transactions transactions) {
     /** The most rows in each list of the details. */
-    public static final int MOST_ROWS = 50;
+    public static final int MAX_ROWS = 50;
 
     /** A payment, its disputes (the newest first) and the resolutions about it (the oldest first). */
     public record Details(
             StoredPayment stored,
             Instant registeredAt,
-            List<RefundDetails.Resolved> resolutions,
+            List<RefundDetails.ResolutionRow> resolutions,
             List<DisputeReport> disputes) {}
 
     /** {@code status}: open, won, lost, or closed by operators. {@code amount} is null if the provider did not name it. */
@@ -42,7 +42,7 @@ public record PaymentQueries(Transactions transactions) {
     /** Null if this caller has no such payment. */
     public @Nullable Details details(String scope, String paymentId) {
         return transactions.read(sql -> {
-            PaymentsRecord payment = sql.fetchOne(PAYMENTS, Balances.is(scope, paymentId));
+            PaymentsRecord payment = sql.fetchOne(PAYMENTS, PaymentTables.isPayment(scope, paymentId));
             return payment == null
                     ? null
                     : new Details(
@@ -60,13 +60,13 @@ public record PaymentQueries(Transactions transactions) {
     }
 
     /** A payment that operators should look at, with the time of the dispute report or refund that is the reason. */
-    public record Noted(String scope, String paymentId, Instant at) {}
+    public record FlaggedPayment(String scope, String paymentId, Instant at) {}
 
     /**
      * The provider's payments with an open dispute and no report for {@code silence}, each with the time of its last report. At most
-     * {@link #MOST_ROWS}, the longest silent first. Reads only the payments with an open dispute.
+     * {@link #MAX_ROWS}, the longest silent first. Reads only the payments with an open dispute.
      */
-    public List<Noted> silentDisputes(String provider, Duration silence) {
+    public List<FlaggedPayment> silentDisputes(String provider, Duration silence) {
         Field<Instant> lastReport = DSL.max(DISPUTE_REPORTS.RECEIVED_AT);
         return transactions.read(sql -> sql.select(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID, lastReport)
                 .from(PAYMENTS.forceIndex("ix_payments_disputed"))
@@ -77,32 +77,32 @@ public record PaymentQueries(Transactions transactions) {
                         DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
                 .where(PAYMENTS.PROVIDER.eq(provider), PAYMENTS.DISPUTE_OPEN.eq(true))
                 .groupBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
-                .having(lastReport.lt(DatabaseClock.in(silence.negated())))
+                .having(lastReport.lt(DatabaseClock.nowPlus(silence.negated())))
                 .orderBy(lastReport)
-                .limit(MOST_ROWS)
-                .fetch(Records.mapping(Noted::new)));
+                .limit(MAX_ROWS)
+                .fetch(Records.mapping(FlaggedPayment::new)));
     }
 
     /**
      * The payment with the newest outside refund that contradicts the setting {@code only-refunder}, by which nobody
      * else refunds on this account. Null if there is no such refund, or the setting is off.
      */
-    public @Nullable Noted againstOnlyRefunder(String provider, String account, AccountTerms terms) {
+    public @Nullable FlaggedPayment onlyRefunderViolation(String provider, String account, AccountTerms terms) {
         return transactions
                 .read(sql -> Optional.ofNullable(
                         terms.onlyRefunder()
                                 ? Outflows.newestFromOutside(sql, provider, account, terms.onlyRefunderSince())
                                 : null))
-                .map(refund -> new Noted(refund.getScope(), refund.getPaymentId(), refund.getConfirmedAt()))
+                .map(refund -> new FlaggedPayment(refund.getScope(), refund.getPaymentId(), refund.getConfirmedAt()))
                 .orElse(null);
     }
 
     private static List<DisputeReport> disputes(DSLContext sql, PaymentsRecord payment) {
         return sql.selectFrom(DISPUTE_REPORTS)
-                .where(Balances.is(DISPUTE_REPORTS, Balances.at(payment)))
+                .where(PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)))
                 .orderBy(DSL.coalesce(DISPUTE_REPORTS.REPORTED_AT, DISPUTE_REPORTS.RECEIVED_AT)
                         .desc())
-                .limit(MOST_ROWS)
+                .limit(MAX_ROWS)
                 .fetch(row -> new DisputeReport(
                         row.getDisputeId(),
                         row.getClosed() ? "closed" : row.getStatus(),

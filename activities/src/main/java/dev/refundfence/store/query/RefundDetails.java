@@ -4,7 +4,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.store.review.Reviews;
 import java.time.Instant;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence every observation, in the order of storing
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
- * @param hold the {@link Hold#word} of the reason for which it is held; null if it is not
+ * @param hold the {@link HoldReason#word} of the reason for which it is held; null if it is not
  * @param stopReason the {@link StopReason#word} of the reason why its calls do not reach the provider; null if nothing
  *     stops them
  * @param cancelRequested whether its caller has cancelled it after a failover, so that it is neither sent nor paid by
@@ -30,7 +30,7 @@ public record RefundDetails(
         List<Claim> claims,
         List<Observation> evidence,
         List<Transition> transitions,
-        List<Resolved> resolutions,
+        List<ResolutionRow> resolutions,
         @Nullable String hold,
         @Nullable String stopReason,
         boolean cancelRequested,
@@ -87,7 +87,7 @@ public record RefundDetails(
             @Nullable Long refundedMinor,
             @Nullable String paymentRead) {}
 
-    /** A row of {@code provider_observations}. {@code payload} is cut after {@link Reviews#LONGEST_PAYLOAD} characters, and is {@code [erased]} after an erasure. {@code detail} is the provider's code or our own summary, and {@code reason} the provider's own sentence, which may be hostile or personal; null if there is none. */
+    /** A row of {@code provider_observations}. {@code payload} is cut after {@link Reviews#MAX_PAYLOAD_LENGTH} characters, and is {@code [erased]} after an erasure. {@code detail} is the provider's code or our own summary, and {@code reason} the provider's own sentence, which may be hostile or personal; null if there is none. */
     public record Observation(
             long id,
             String kind,
@@ -123,7 +123,7 @@ public record RefundDetails(
      * @param effectKind the first part of {@code effect}. Like the amount and currency that follow, it is null for an
      *     operator's refund request
      */
-    public record Resolved(
+    public record ResolutionRow(
             long id,
             @Nullable Long attempt,
             String resolution,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *     reference, a requested amount in major units, or the number that a key or a payment's id ends in, such as 20377
  *     for {@code order-20377}. Its case is ignored
  * @param currency the requested currency
- * @param givenBack whether to select only refunds that this service has paid. The period then applies to the time of
+ * @param paidOnly whether to select only refunds that this service has paid. The period then applies to the time of
  *     booking, and otherwise to the time of the request
  * @param from the period's start, inclusive
  * @param until the period's end, exclusive
@@ -25,7 +25,7 @@ public record RefundFilter(
         @Nullable String provider,
         @Nullable String scope,
         @Nullable String currency,
-        boolean givenBack,
+        boolean paidOnly,
         @Nullable Instant from,
         @Nullable Instant until,
         Ids ids) {

@@ -10,7 +10,7 @@ import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -20,7 +20,7 @@ import dev.refundfence.store.evidence.ObservationLog;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.job.Waits;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Reviews;
 import java.util.List;
@@ -50,25 +50,25 @@ public record RefundQueries(Transactions transactions) {
             .limit(DSL.inline(1)));
 
     /** A refund with its caller's reason and metadata, which may hold personal data. */
-    public record Ordered(RefundDetails.Refund refund, RefundRequest.Extras extras) {}
+    public record RefundWithExtras(RefundDetails.Refund refund, RefundRequest.Extras extras) {}
 
     /** The refund; null if this caller has none with that key. */
-    public @Nullable Ordered find(RefundKey key) {
+    public @Nullable RefundWithExtras find(RefundKey key) {
         return transactions.read(sql -> selectRefund(sql)
                 .from(REFUND_JOBS)
-                .where(Jobs.is(key), VisibleCallers.condition(REFUND_JOBS.SCOPE))
-                .fetchOne(RefundQueries::ordered));
+                .where(Jobs.hasKey(key), VisibleCallers.condition(REFUND_JOBS.SCOPE))
+                .fetchOne(RefundQueries::withExtras));
     }
 
-    /** Selects the columns that {@link #ordered} needs: the refund's row and its bank reference. */
+    /** Selects the columns that {@link #withExtras} needs: the refund's row and its bank reference. */
     static SelectSelectStep<Record> selectRefund(DSLContext sql) {
         return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"));
     }
 
-    static Ordered ordered(Record row) {
+    static RefundWithExtras withExtras(Record row) {
         RefundDetails.Refund refund = row.into(RefundDetails.Refund.class);
         Map<String, String> metadata = Jobs.metadata(refund.operationKey(), row.get(REFUND_JOBS.METADATA));
-        return new Ordered(
+        return new RefundWithExtras(
                 refund, new RefundRequest.Extras(row.get(REFUND_JOBS.REASON), metadata, row.get(REFUND_JOBS.BULK)));
     }
 
@@ -94,11 +94,11 @@ public record RefundQueries(Transactions transactions) {
      */
     public List<RefundDetails.Refund> paidOrOpen(Scope scope, String paymentId, long firstMinor, int limit) {
         return transactions.read(sql -> {
-            PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
+            PaymentsRecord payment = PaymentTables.find(sql, scope.value(), paymentId);
             if (payment == null) {
                 return List.of();
             }
-            List<Long> ids = OtherMoney.paidOrOpen(Balances.books(sql, payment)).stream()
+            List<Long> ids = OtherMoney.paidOrOpen(PaymentTables.readBooks(sql, payment)).stream()
                     .map(PaymentBooks.Refund::id)
                     .toList();
             return selectRefund(sql)
@@ -131,7 +131,7 @@ public record RefundQueries(Transactions transactions) {
                 evidence,
                 transitions,
                 resolutions,
-                Optional.ofNullable(Waits.hold(row)).map(Hold::word).orElse(null),
+                Optional.ofNullable(Waits.hold(row)).map(HoldReason::word).orElse(null),
                 Waits.stopReason(row.getWaitsFor()) == null ? null : row.getWaitsFor(),
                 row.getCancelRequested(),
                 row.getRequestedBy());
@@ -149,7 +149,7 @@ public record RefundQueries(Transactions transactions) {
         Condition unread = DSL.exists(DSL.selectOne()
                 .from(UNREAD_EVIDENCE)
                 .where(UNREAD_EVIDENCE.JOB_ID.eq(jobId), UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)));
-        return sql.select(Reviews.OBSERVATION)
+        return sql.select(Reviews.OBSERVATION_COLUMNS)
                 .select(DSL.field(unread).as("unread"))
                 .from(PROVIDER_OBSERVATIONS)
                 .where(ObservationLog.isAbout(jobId))
@@ -166,7 +166,7 @@ public record RefundQueries(Transactions transactions) {
                 .fetchInto(RefundDetails.Transition.class);
     }
 
-    static List<RefundDetails.Resolved> resolutions(DSLContext sql, Condition which) {
+    static List<RefundDetails.ResolutionRow> resolutions(DSLContext sql, Condition which) {
         return sql.select(REVIEW_RESOLUTIONS.fields())
                 .select(REVIEW_RESOLUTIONS.OUTFLOW_ID.as("outflow"))
                 .from(REVIEW_RESOLUTIONS)
@@ -174,7 +174,7 @@ public record RefundQueries(Transactions transactions) {
                 // Read the newest first, so that the limit cannot drop the proposal that awaits approval.
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
                 .limit(MAX_DETAIL_ROWS)
-                .fetchInto(RefundDetails.Resolved.class)
+                .fetchInto(RefundDetails.ResolutionRow.class)
                 .reversed();
     }
 }

@@ -6,13 +6,13 @@ import static dev.refundfence.store.database.Filters.equalIfGiven;
 import static dev.refundfence.store.database.Filters.within;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import dev.refundfence.store.query.Candidates.Window;
-import dev.refundfence.store.query.RefundQueries.Ordered;
+import dev.refundfence.store.query.RefundQueries.RefundWithExtras;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public record RefundSearch(Transactions transactions) {
                             .from(REFUND_TRANSITIONS)
                             .where(
                                     REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID),
-                                    REFUND_TRANSITIONS.CAUSE.eq(Cause.DECLARED.word())))
+                                    REFUND_TRANSITIONS.CAUSE.eq(TransitionCause.DECLARED.word())))
                     .gt(0));
 
     /**
@@ -50,7 +50,7 @@ public record RefundSearch(Transactions transactions) {
      * @param next the cursor of the next page; null if all refunds were searched. A short or empty page can have one,
      *     because each page searches only a bounded number of refunds
      */
-    public record Page(List<Ordered> items, @Nullable PageCursor next) {}
+    public record Page(List<RefundWithExtras> items, @Nullable PageCursor next) {}
 
     /**
      * The total of the matches in one currency and state.
@@ -93,7 +93,7 @@ public record RefundSearch(Transactions transactions) {
     }
 
     /** Passes each match to {@code reader}, newest first. No connection is held while it runs. This is no snapshot. */
-    public void forEach(RefundFilter filter, Consumer<Ordered> reader) {
+    public void forEach(RefundFilter filter, Consumer<RefundWithExtras> reader) {
         Plan plan = transactions.read(sql -> Plan.of(sql, filter));
         PageCursor next = null;
         do {
@@ -116,7 +116,7 @@ public record RefundSearch(Transactions transactions) {
 
     private static List<StoredPayment> visiblePayments(DSLContext sql, Set<String> ids) {
         return SearchText.payments(sql, ids).stream()
-                .filter(payment -> VisibleCallers.include(payment.getScope()))
+                .filter(payment -> VisibleCallers.isVisible(payment.getScope()))
                 .map(StoredPayment::of)
                 .toList();
     }
@@ -124,7 +124,7 @@ public record RefundSearch(Transactions transactions) {
     /** The callers that have registered a payment. */
     public List<String> scopes() {
         return transactions.read(SearchText::scopes).stream()
-                .filter(VisibleCallers::include)
+                .filter(VisibleCallers::isVisible)
                 .toList();
     }
 
@@ -153,9 +153,9 @@ public record RefundSearch(Transactions transactions) {
                     filter.ids().batchId() == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
-                    filter.givenBack() ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_DECLARED) : DSL.noCondition(),
+                    filter.paidOnly() ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_DECLARED) : DSL.noCondition(),
                     within(
-                            filter.givenBack() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
+                            filter.paidOnly() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                             filter.from(),
                             filter.until()));
             return new Plan(Candidates.of(filter, text, wanted), wanted);
@@ -176,7 +176,7 @@ public record RefundSearch(Transactions transactions) {
                     .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
                     .fetch();
             return new Page(
-                    found.stream().limit(limit).map(RefundQueries::ordered).toList(),
+                    found.stream().limit(limit).map(RefundQueries::withExtras).toList(),
                     found.size() > limit
                             ? new PageCursor(
                                     found.getValue(limit - 1, Candidates.AT), found.getValue(limit - 1, REFUND_JOBS.ID))

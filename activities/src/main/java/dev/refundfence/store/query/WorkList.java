@@ -5,10 +5,10 @@ import static dev.refundfence.store.database.Filters.equalIfGiven;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.database.OperatorActions.About;
+import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.PageCursor;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The desk's inbox of what waits for a person: reviews, cases, proposals, returned refunds, holds and low balances. It
- * has the {@link WaitingRefunds#MOST} oldest entries of each cause and provider; later ones appear as these are dealt
+ * has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and provider; later ones appear as these are dealt
  * with. Thread-safe.
  */
 public record WorkList(Transactions transactions) {
@@ -40,7 +40,7 @@ public record WorkList(Transactions transactions) {
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
     private static final Set<String> OTHER_LISTED_WAITS =
-            Set.of(WaitingRefunds.RETURNED, Reviews.HELD_APPROVAL, Waits.cause(Hold.DISPUTED), WaitingRefunds.TOP_UP);
+            Set.of(WaitingRefunds.RETURNED, Reviews.HELD_APPROVAL, Waits.waitsForValue(HoldReason.DISPUTED), WaitingRefunds.TOP_UP);
 
     private static final Field<Long> ID = DSL.field(DSL.name("id"), Long.class);
     private static final Field<Long> AMOUNT = DSL.field(DSL.name("amount_minor"), Long.class);
@@ -58,7 +58,7 @@ public record WorkList(Transactions transactions) {
     public record Total(String cause, String currency, int count, BigDecimal minor) {}
 
     /** The order of the list. Ties are broken by age. */
-    public enum Order {
+    public enum SortOrder {
         /** The longest waiting first. */
         AGE,
         /** By currency, and within a currency the largest amount first. We know no exchange rates. */
@@ -67,13 +67,13 @@ public record WorkList(Transactions transactions) {
     }
 
     /** A page of the list. {@code cause}: null for all. */
-    public List<OpenReview> page(@Nullable String cause, Order order, int offset, int limit) {
+    public List<OpenReview> page(@Nullable String cause, SortOrder order, int offset, int limit) {
         List<OrderField<?>> fields = switch (order) {
             case AGE -> List.of(SINCE, ID);
             case MONEY -> List.of(CURRENCY, AMOUNT.desc(), SINCE, ID);
             case CAUSE -> List.of(CAUSE, SINCE, ID);
         };
-        return transactions.read(sql -> sql.selectFrom(Reviews.oldest(sql, OTHER_LISTED_WAITS, null, null))
+        return transactions.read(sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, OTHER_LISTED_WAITS, null, null))
                 .where(equalIfGiven(CAUSE, cause))
                 .orderBy(fields)
                 .limit(limit)
@@ -88,7 +88,7 @@ public record WorkList(Transactions transactions) {
     public List<OpenReview> decidable(
             @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {
         return transactions.read(
-                sql -> sql.selectFrom(Reviews.oldest(sql, Set.of(Reviews.HELD_APPROVAL), provider, after))
+                sql -> sql.selectFrom(Reviews.oldestOpenReviews(sql, Set.of(Reviews.HELD_APPROVAL), provider, after))
                         .where(equalIfGiven(REASON, reason), equalIfGiven(PROVIDER, provider))
                         .and(PageCursor.newerThan(after, SINCE, ID))
                         .orderBy(SINCE, ID)
@@ -100,7 +100,7 @@ public record WorkList(Transactions transactions) {
     public @Nullable OpenReview find(RefundKey key) {
         return transactions
                 .read(sql -> Optional.ofNullable(Jobs.find(sql, key))
-                        .map(refund -> Reviews.of(refund, OTHER_LISTED_WAITS))
+                        .map(refund -> Reviews.openReviewsOf(refund, OTHER_LISTED_WAITS))
                         .flatMap(entries -> sql.selectFrom(entries).limit(1).fetchOptionalInto(OpenReview.class)))
                 .orElse(null);
     }
@@ -109,7 +109,7 @@ public record WorkList(Transactions transactions) {
     public List<Total> totals() {
         Field<String> cause = CAUSE.as("cause");
         return transactions.read(sql -> sql.select(cause, CURRENCY, DSL.count(), DSL.sum(AMOUNT))
-                .from(Reviews.oldest(sql, OTHER_LISTED_WAITS, null, null))
+                .from(Reviews.oldestOpenReviews(sql, OTHER_LISTED_WAITS, null, null))
                 .groupBy(cause, CURRENCY)
                 .orderBy(cause, CURRENCY)
                 .fetch(Records.mapping(Total::new)));
@@ -130,7 +130,7 @@ public record WorkList(Transactions transactions) {
             for (RefundJobsRecord row : open) {
                 if (Jobs.markReturnHandled(sql, row.getId())) {
                     OperatorActions.record(
-                            sql, new Action(operator, Kind.HANDLE_RETURN, About.refund(row), null, reason));
+                            sql, new Action(operator, Kind.HANDLE_RETURN, ActionTarget.refund(row), null, reason));
                     handled++;
                 }
             }

@@ -18,44 +18,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for {@code confirm_succeeded}, by which operators record a refund as paid and name the provider's refund that paid it. */
-record BookingRules(Situation situation) {
+record BookingRules(DecisionFacts situation) {
 
     /**
      * One operator suffices only if the named outflow is confirmed, not pending, and the only one that pays this refund, and if the amount
      * is within the four-eyes threshold.
      */
-    boolean needsTwo(Details details, Staff staff) {
+    boolean needsSecondOperator(Details details, OperatorPermissions staff) {
         OutflowsRecord row = namedOutflow(details);
-        Money moved = details.moved(situation.ordered());
+        Money moved = details.moved(situation.requestedAmount());
         return row == null
-                || !situation.row().getId().equals(row.getJobId())
-                || !Outflows.of(row).isConfirmed()
+                || !situation.refundRow().getId().equals(row.getJobId())
+                || !Outflows.toOutflow(row).isConfirmed()
                 // Without a proof, only a settlement file or an operator may have linked the outflow to this refund.
-                || (row.getProven() == null && Outflows.of(row).source().isRefutable())
+                || (row.getProven() == null && Outflows.toOutflow(row).source().isRefutable())
                 // Operators have decided on this outflow or relied on it, and no decision of theirs stands now.
                 || (row.getWatched() && !row.getOverruled())
-                || !moved.equals(Outflows.of(row).amount())
-                || situation.books().paying(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
+                || !moved.equals(Outflows.toOutflow(row).amount())
+                || situation.books().outflowsOf(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
                 || situation.refund().refused()
-                || Outflows.of(row).status().proven() == ReportedRefund.Status.PENDING
-                || Holds.lacksApproval(situation.sql(), situation.row(), situation.payment())
-                || !moved.currency().equals(situation.ordered().currency())
-                || !staff.mayDecideAlone(situation.ordered())
+                || Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.PENDING
+                || Holds.lacksApproval(situation.sql(), situation.refundRow(), situation.payment())
+                || !moved.currency().equals(situation.requestedAmount().currency())
+                || !staff.mayDecideAlone(situation.requestedAmount())
                 || !staff.mayDecideAlone(moved);
     }
 
     /** The details that an operator will probably give: the outflow that pays the refund, or else one that may have paid it. */
     Details likelyDetails() {
-        Observation unclear = unclearDifference();
+        Observation unclear = newestUnclearLookUp();
         if (unclear != null
                 && unclear.providerRefundId() != null
-                && situation.own(Kind.REFUND).isEmpty()) {
+                && situation.ownOutflows(Kind.REFUND).isEmpty()) {
             return Details.booking(unclear.providerRefundId(), null);
         }
         return Stream.concat(
-                        situation.own(Kind.REFUND).stream(),
-                        situation.suspects().mayHavePaid().stream()
-                                .filter(outflow -> outflow.kind() == Kind.REFUND && outflow.pays() == null))
+                        situation.ownOutflows(Kind.REFUND).stream(),
+                        situation.suspects().candidatePayouts().stream()
+                                .filter(outflow -> outflow.kind() == Kind.REFUND && outflow.paysRefundId() == null))
                 .findFirst()
                 .map(outflow -> outflow.amount() == null
                         ? Details.booking(outflow.reference(), null)
@@ -71,7 +71,7 @@ record BookingRules(Situation situation) {
 
     /** The newest look-up that could not tell whether the payment's refunded total includes our send; null if there is none. */
     @Nullable
-    Observation unclearDifference() {
+    Observation newestUnclearLookUp() {
         return situation.history().observations().stream()
                 .filter(observation -> observation.outcome().equals(DifferenceRules.UNCLEAR))
                 .max(Comparator.comparingLong(Observation::id))
@@ -82,18 +82,18 @@ record BookingRules(Situation situation) {
     Refused refusal(Details details) {
         OutflowsRecord row = namedOutflow(details);
         if (situation.refund().state().isClosed()
-                && (row == null || !situation.row().getId().equals(row.getJobId()))) {
+                && (row == null || !situation.refundRow().getId().equals(row.getJobId()))) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE, "provider_refund_id must name an outflow that pays this closed refund");
         }
         if (row == null) {
             return null;
         }
-        Outflow outflow = Outflows.of(row);
+        Outflow outflow = Outflows.toOutflow(row);
         boolean ofPayment =
                 row.getScope() == null ? Outflows.paymentIds(row).isEmpty() : situation.outflow(row.getId()) != null;
-        if (!ofPayment || (outflow.pays() != null && !situation.row().getId().equals(outflow.pays()))) {
-            return taken();
+        if (!ofPayment || (outflow.paysRefundId() != null && !situation.refundRow().getId().equals(outflow.paysRefundId()))) {
+            return refundIdTaken();
         }
         if (!outflow.counts() && outflow.status().proven() != null) {
             return new Refused(
@@ -103,7 +103,7 @@ record BookingRules(Situation situation) {
         }
         Money reported = outflow.amount();
         if (row.getBookedAt() != null
-                && situation.books().difference(situation.refund()) == CaseReason.NOT_PAID_AFTER_ALL
+                && situation.books().closedRefundMismatch(situation.refund()) == CaseReason.NOT_PAID_AFTER_ALL
                 && outflow.isConfirmed()) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE,
@@ -112,7 +112,7 @@ record BookingRules(Situation situation) {
         }
         // Operators may replace an unproven amount, but only by giving moved_minor explicitly.
         boolean binding = outflow.status().proven() != null || details.movedMinor() == null;
-        return reported == null || !binding || reported.equals(details.moved(situation.ordered()))
+        return reported == null || !binding || reported.equals(details.moved(situation.requestedAmount()))
                 ? null
                 : new Refused(
                         Obstacle.MOVED_MINOR_INVALID,
@@ -120,19 +120,19 @@ record BookingRules(Situation situation) {
                                 + " and moved_currency " + reported.currency());
     }
 
-    static Refused taken() {
+    static Refused refundIdTaken() {
         return new Refused(
                 Obstacle.PROVIDER_REFUND_ID_TAKEN,
                 "the provider's refund of that id belongs to another refund or payment");
     }
 
     /** Whether the named outflow is the result of our own send. A refund of another amount under our key may have been made by hand. */
-    boolean answersOurSend(Details details) {
-        return situation.own(Kind.REFUND).stream()
+    boolean isResultOfOurSend(Details details) {
+        return situation.ownOutflows(Kind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())
                         && !outflow.source().isRefutable()
                         && (outflow.source() == Outflow.Source.SEND
-                                || situation.ordered().equals(outflow.amount())));
+                                || situation.requestedAmount().equals(outflow.amount())));
     }
 
     private @Nullable OutflowsRecord namedOutflow(Details details) {
@@ -141,8 +141,8 @@ record BookingRules(Situation situation) {
                 ? null
                 : Outflows.findRefund(
                         situation.sql(),
-                        situation.row().getProvider(),
-                        situation.row().getProviderAccount(),
+                        situation.refundRow().getProvider(),
+                        situation.refundRow().getProviderAccount(),
                         id);
     }
 }

@@ -7,5 +7,5 @@ import java.time.Instant;
 sealed interface DecisionStep permits ResolutionAnswer, DecisionStep.ReadFirst {
 
     /** The decision is allowed so far, but the payment must be read first. {@code at}: the database's time before that read. */
-    record ReadFirst(PaymentQuery query, Instant at) implements DecisionStep {}
+    record ReadFirst(PaymentQuery query, Instant requestedAt) implements DecisionStep {}
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Orphans {
 
     /** How many observations without a refund one query examines. Dismissed orphans stay in the table, so the scan needs a bound. */
-    public static final int WINDOW = 10_000;
+    public static final int SCAN_LIMIT = 10_000;
 
     private static final Table<?> OBSERVATIONS_BY_JOB = PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
     private static final ProviderObservations SAME_REFUND = PROVIDER_OBSERVATIONS.as("same_refund");
@@ -38,14 +38,14 @@ public final class Orphans {
             .JOB_ID
             .isNull()
             .and(isUndismissed(PROVIDER_OBSERVATIONS))
-            .and(noRow(OBSERVATION_MATCHES, OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))
-            .and(noRow(
+            .and(notExists(OBSERVATION_MATCHES, OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)))
+            .and(notExists(
                     OUTFLOWS,
                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
                     OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                     OUTFLOWS.SCOPE.isNotNull()))
-            .and(noRow(
+            .and(notExists(
                     SAME_REFUND,
                     SAME_REFUND.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                     SAME_REFUND.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
@@ -68,7 +68,7 @@ public final class Orphans {
      * @param amountMinor what it says was refunded, in minor units; null if it does not say
      * @param currency of that amount; null with it
      * @param receivedAt when it was stored
-     * @param payload truncated to {@link Reviews#LONGEST_PAYLOAD} characters
+     * @param payload truncated to {@link Reviews#MAX_PAYLOAD_LENGTH} characters
      */
     public record Orphan(
             long id,
@@ -84,15 +84,15 @@ public final class Orphans {
             Instant receivedAt,
             String payload) {}
 
-    /** {@code next} is the cursor of the next page; null at the end. Even a short page has one if the scan stopped at {@link #WINDOW}. */
+    /** {@code next} is the cursor of the next page; null at the end. Even a short page has one if the scan stopped at {@link #SCAN_LIMIT}. */
     public record Page(List<Orphan> items, @Nullable Long next) {}
 
-    /** How many of the newest {@link #WINDOW} observations without a refund are open orphans. */
+    /** How many of the newest {@link #SCAN_LIMIT} observations without a refund are open orphans. */
     public static int countRecent(DSLContext sql) {
-        return sql.fetchCount(OBSERVATIONS_BY_JOB, PROVIDER_OBSERVATIONS.ID.gt(beforeRecent(sql)), IS_OPEN);
+        return sql.fetchCount(OBSERVATIONS_BY_JOB, PROVIDER_OBSERVATIONS.ID.gt(idBeforeRecent(sql)), IS_OPEN);
     }
 
-    static long beforeRecent(DSLContext sql) {
+    static long idBeforeRecent(DSLContext sql) {
         return Objects.requireNonNullElse(idBeyondWindow(sql, DSL.noCondition(), SortOrder.DESC), 0L);
     }
 
@@ -101,14 +101,14 @@ public final class Orphans {
                 .from(OBSERVATIONS_BY_JOB)
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull(), start)
                 .orderBy(PROVIDER_OBSERVATIONS.ID.sort(order))
-                .offset(WINDOW)
+                .offset(SCAN_LIMIT)
                 .limit(1)
                 .fetchOne(PROVIDER_OBSERVATIONS.ID);
     }
 
     static Page page(DSLContext sql, long after, int limit) {
         Long end = idBeyondWindow(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
-        List<Orphan> items = sql.select(Reviews.OBSERVATION)
+        List<Orphan> items = sql.select(Reviews.OBSERVATION_COLUMNS)
                 .select(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.as("account"))
                 .from(OBSERVATIONS_BY_JOB)
                 .where(IS_OPEN)
@@ -148,11 +148,11 @@ public final class Orphans {
     }
 
     private static Condition isUndismissed(ProviderObservations observation) {
-        return noRow(DISMISSED_ORPHANS, DISMISSED_ORPHANS.OBSERVATION_ID.eq(observation.ID));
+        return notExists(DISMISSED_ORPHANS, DISMISSED_ORPHANS.OBSERVATION_ID.eq(observation.ID));
     }
 
     /** Means NOT EXISTS, but makes MySQL use an index for each row. For a real NOT EXISTS it may first read the whole table. */
-    static Condition noRow(Table<?> table, Condition... which) {
+    static Condition notExists(Table<?> table, Condition... which) {
         return DSL.field(DSL.selectCount().from(table).where(which)).eq(DSL.inline(0));
     }
 }

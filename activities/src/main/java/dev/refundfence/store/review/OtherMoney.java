@@ -34,7 +34,7 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
         return books.refunds().stream()
                 .filter(refund -> refund.state() == RefundState.SUCCEEDED
                         || !refund.state().isClosed()
-                        || books.paying(refund).stream().anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
+                        || books.outflowsOf(refund).stream().anyMatch(outflow -> outflow.kind() == Outflow.Kind.REFUND))
                 .toList();
     }
 }

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A resolution that an operator proposes.
  *
- * @param seen the {@link Standing#version} that the operator saw
+ * @param seenVersion the {@link ReviewState#version} that the operator saw
  * @param proposedBy the operator's name, at most 128 characters
  */
 public record Proposal(
-        Subject subject, String seen, Resolution resolution, Details details, Grounds grounds, String proposedBy) {
+        Subject subject, String seenVersion, Resolution resolution, Details details, Justification justification, String proposedBy) {
 
     /** Throws an {@link IllegalArgumentException} that names the field which the resolution lacks or does not take. */
     public Proposal {
@@ -47,7 +47,7 @@ public record Proposal(
      * @param evidence where the proof is to be found
      * @param reason free text
      */
-    public record Grounds(String evidence, String reason) {}
+    public record Justification(String evidence, String reason) {}
 
     /**
      * What a resolution names. Each part is null unless the resolution takes it.

@@ -9,7 +9,7 @@ import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.database.OperatorActions.About;
+import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** A stored proposal: a row of {@code review_resolutions}. It changes only under its payment's lock. */
 record ProposedResolution(ReviewResolutionsRecord row) {
 
-    static ProposedResolution add(Situation situation, Proposal proposal, String requestHash, MoneyEffect effect) {
+    static ProposedResolution add(DecisionFacts situation, Proposal proposal, String requestHash, MoneyEffect effect) {
         ReviewResolutionsRecord row = situation.sql().newRecord(REVIEW_RESOLUTIONS);
         RefundHistory job = situation.job();
         Details details = proposal.details();
@@ -31,7 +31,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setJobId(job == null ? null : job.row().getId());
         row.setAttempt(job == null ? null : job.row().getAttempt());
         row.setRequestHash(requestHash);
-        row.setVersion(proposal.seen());
+        row.setVersion(proposal.seenVersion());
         row.setStatus(Resolutions.WAITING);
         row.setResolution(proposal.resolution().word());
         Money amount = Objects.requireNonNull(situation.amount(details));
@@ -45,8 +45,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setOutflowId(details.outflow());
         row.setCaseId(details.caseId());
         row.setDisputeId(details.disputeId());
-        row.setEvidence(proposal.grounds().evidence());
-        row.setReason(proposal.grounds().reason());
+        row.setEvidence(proposal.justification().evidence());
+        row.setReason(proposal.justification().reason());
         row.setProposedBy(proposal.proposedBy());
         row.setProposedAt(DatabaseClock.read(situation.sql()));
         row.insert();
@@ -75,8 +75,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** The operator who proposed it; null if a caller asked for the refund. */
     @Nullable
-    String author(Situation situation) {
-        return resolution() == Resolution.SEND ? situation.row().getRequestedBy() : row.getProposedBy();
+    String author(DecisionFacts situation) {
+        return resolution() == Resolution.SEND ? situation.refundRow().getRequestedBy() : row.getProposedBy();
     }
 
     void close(String status) {
@@ -85,13 +85,13 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     /** Why this approver may not approve the proposal; null if they may. {@code author} is null if a caller requested the refund. */
-    ResolutionAnswer.@Nullable Refused refusalOfApprover(@Nullable String author, String approver, Staff staff) {
+    ResolutionAnswer.@Nullable Refused refusalOfApprover(@Nullable String author, String approver, OperatorPermissions staff) {
         if (approver.equalsIgnoreCase(author)) {
             return new ResolutionAnswer.Refused(
                     ResolutionAnswer.Obstacle.OWN_RESOLUTION,
                     "another person must approve what you proposed or asked for");
         }
-        return author != null && isOpen() && !staff.has(author, Staff.Role.REVIEWER)
+        return author != null && isOpen() && !staff.hasRole(author, OperatorPermissions.Role.REVIEWER)
                 ? new ResolutionAnswer.Refused(
                         ResolutionAnswer.Obstacle.AUTHOR_REMOVED,
                         author + " is no longer a reviewer; if this is right, a reviewer must propose it anew")
@@ -109,12 +109,12 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     /** Writes to the audit log what the operator has done with this proposal. */
-    void record(Situation situation, OperatorActions.Kind kind, String operator, String reason) {
+    void writeAuditLog(DecisionFacts situation, OperatorActions.Kind kind, String operator, String reason) {
         RefundHistory job = situation.job();
         Money amount = situation.amount(details());
-        About about = job == null
-                ? new About(row.getScope(), null, row.getPaymentId(), amount)
-                : About.refund(Jobs.key(job.row()), amount);
+        ActionTarget about = job == null
+                ? new ActionTarget(row.getScope(), null, row.getPaymentId(), amount)
+                : ActionTarget.refund(Jobs.key(job.row()), amount);
         OperatorActions.record(
                 situation.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));
     }

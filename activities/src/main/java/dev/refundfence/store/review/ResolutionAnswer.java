@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ResolutionAnswer extends DecisionStep {
 
     /** The resolution is applied. {@code before}: by an earlier request, which this one repeats. */
-    record Applied(long id, boolean before) implements ResolutionAnswer {}
+    record Applied(long id, boolean alreadyApplied) implements ResolutionAnswer {}
 
     /** Valid, and waiting for a second operator. */
     record AwaitingApproval(long id) implements ResolutionAnswer {}

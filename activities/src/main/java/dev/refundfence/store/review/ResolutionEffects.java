@@ -10,7 +10,7 @@ import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
@@ -19,7 +19,7 @@ import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.evidence.Origin;
-import dev.refundfence.store.job.EvidenceRule;
+import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
@@ -50,9 +50,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         if (resolution.recordsTransfer()) {
             LockedOutflow transfer = lockOrAddTransfer();
             if (!transfer.outflow().counts()) {
-                transfer.set(new OutflowStatus(Outflow.State.REPORTED, null, false, null));
+                transfer.setStatus(new OutflowStatus(Outflow.State.REPORTED, null, false, null));
             }
-            EvidenceRule.save(sql(), locked, transfer, resolution.word());
+            EvidenceApplier.saveOutflow(sql(), locked, transfer, resolution.word());
         }
     }
 
@@ -76,14 +76,14 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
 
     private void acceptCase(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
-        Situation situation = rules.situation();
+        DecisionFacts situation = rules.situation();
         CasesRecord accepted = Objects.requireNonNull(situation.storedCase(caseId));
         if (CaseReason.PAYMENT_UNREAD.word().equals(accepted.getReason())) {
             PaymentReads.endRequest(payment());
         }
-        if (situation.isShort(accepted)) {
+        if (situation.isUnderpaid(accepted)) {
             // Operators accept the shortfall because other outflows cover it, so poll those in case one comes back.
-            Cases.watchOutflows(payment(), any -> true);
+            Cases.pollOutflows(payment(), any -> true);
         }
     }
 
@@ -92,42 +92,42 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         LockedPayment payment = payment();
         if (lostMinor != null) {
             LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), origin(), Outflow.Kind.DISPUTE, disputeId);
-            loss.belongTo(payment.row);
+            loss.setPayment(payment.row);
             loss.setAmount(new Money(lostMinor, payment.row.getCurrency()));
-            loss.set(loss.outflow().status().noLongerPending());
+            loss.setStatus(loss.outflow().status().withoutPendingProof());
             overrule(loss, Outflow.State.CONFIRMED);
         }
         Disputes.close(payment, disputeId);
-        Outflows.doubtCallersLosses(payment);
+        Outflows.questionCallerReportedLosses(payment);
         Holds.update(payment);
     }
 
     private void overrule(LockedOutflow outflow, Outflow.State state) {
-        outflow.set(outflow.outflow().status().overruledAs(state));
-        EvidenceRule.save(sql(), locked, outflow, proposed.resolution().word());
+        outflow.setStatus(outflow.outflow().status().afterOperatorDecision(state));
+        EvidenceApplier.saveOutflow(sql(), locked, outflow, proposed.resolution().word());
         // A provider without keys has no webhook for a dashboard refund that duplicates the transfer, so read the
         // payment.
         if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
                 && state == Outflow.State.CONFIRMED
-                && rules.contract().goesByDifference()) {
+                && rules.contract().looksUpByDifference()) {
             PaymentReads.request(payment());
         }
     }
 
     private void applyToRefund(LockedRefund refund, String actor) {
         RefundJobsRecord row = refund.row;
-        Cause cause = Worded.parse(Cause.class, proposed.resolution().word());
+        TransitionCause cause = Worded.parse(TransitionCause.class, proposed.resolution().word());
         switch (proposed.resolution()) {
             case CONFIRM_SUCCEEDED -> bookAsSucceeded(refund);
             case CONFIRM_NOTHING_MOVED -> {
-                Outflow pending = rules.pendingForEver();
+                Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
                     overrule(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
                 }
                 // The caller asked to cancel, so it is told "cancelled". After "failed" it might request the money
                 // again.
                 if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
-                    cause = Cause.CANCELLED;
+                    cause = TransitionCause.CANCELLED;
                 } else {
                     endUnpaid(refund, cause);
                 }
@@ -138,13 +138,13 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             }
             case ALREADY_PAID -> {
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
-                other.set(other.outflow().status().booked(other.now()));
+                other.setStatus(other.outflow().status().afterOperatorBooking(other.now()));
                 other.save();
                 storeSuspectAnswer(proposed.row().getOutflowId(), refundOfSameDebt(other.outflow()), true);
-                endUnpaid(refund, Cause.PAID_ANOTHER_WAY);
+                endUnpaid(refund, TransitionCause.PAID_ANOTHER_WAY);
             }
             default -> {
-                if (cause == Cause.BOTH_OWED) {
+                if (cause == TransitionCause.BOTH_OWED) {
                     answerBothOwed();
                     if (!rules.resumesSend()) {
 
@@ -153,12 +153,12 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 }
                 // send_again lifts the suspicion of a lost send only if that was the review's reason and the provider
                 // was asked often enough since. The review may date from an earlier failover than the latest.
-                if (cause == Cause.SEND_AGAIN
+                if (cause == TransitionCause.SEND_AGAIN
                         && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
-                        && RefundPolicy.hasAskedEnough(refund.facts(), rules.contract())) {
-                    refund.history().database().clear(row);
+                        && RefundPolicy.hasExhaustedLookUps(refund.facts(), rules.contract())) {
+                    refund.history().lostCommits().clearDoubt(row);
                 }
-                row.setNextAction((cause == Cause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
+                row.setNextAction((cause == TransitionCause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
                 row.setNextRunAt(refund.now());
                 row.setPendingReason("reviewed: " + cause.word());
             }
@@ -177,10 +177,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
         }
-        OutflowStatus booked = outflow.outflow().status().booked(outflow.now());
+        OutflowStatus booked = outflow.outflow().status().afterOperatorBooking(outflow.now());
         // Where no look-up is possible (Adyen), the operators' word ends "pending". Otherwise a refund whose success
         // webhook was lost would stay pending for ever.
-        outflow.hint(rules.contract().lookup().ways().isEmpty() ? booked.noLongerPending() : booked);
+        outflow.setStatusAfterHint(rules.contract().lookup().ways().isEmpty() ? booked.withoutPendingProof() : booked);
         outflow.save();
         row.setProviderRefundId(id);
         row.setMovedMinor(moved.minor());
@@ -188,11 +188,11 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         row.setFailureCode(null);
     }
 
-    private void endUnpaid(LockedRefund refund, Cause code) {
+    private void endUnpaid(LockedRefund refund, TransitionCause code) {
         RefundJobsRecord row = refund.row;
         row.setFailureCode(code.word());
         // The refund had succeeded, but with a provider refund id that has turned out to be another refund's.
-        if (refund.state() == RefundState.SUCCEEDED && code == Cause.CONFIRM_NOTHING_MOVED) {
+        if (refund.state() == RefundState.SUCCEEDED && code == TransitionCause.CONFIRM_NOTHING_MOVED) {
             Outflows.unbook(sql(), row);
             row.setProviderRefundId(null);
             row.setMovedMinor(null);
@@ -206,18 +206,18 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
      */
     private @Nullable Long refundOfSameDebt(Outflow outflow) {
         PaymentBooks books = rules.situation().books();
-        Long pays = outflow.pays();
+        Long pays = outflow.paysRefundId();
         boolean mayBeSurplus = books.cases().stream()
                 .anyMatch(
                         open -> open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED);
-        return pays == null || mayBeSurplus || books.paying(books.refund(pays)).size() > 1 ? null : pays;
+        return pays == null || mayBeSurplus || books.outflowsOf(books.refund(pays)).size() > 1 ? null : pays;
     }
 
     private void answerBothOwed() {
         PaymentBooks books = rules.situation().books();
         PaymentBooks.Refund refund = rules.situation().refund();
-        books.suspects(refund).ofTransfer().forEach(outflow -> storeSuspectAnswer(outflow.id(), null, false));
-        books.suspects(refund).laterRefunds().forEach(later -> storeSuspectAnswer(null, later.id(), false));
+        books.suspects(refund).outflowsBlockingTransfer().forEach(outflow -> storeSuspectAnswer(outflow.id(), null, false));
+        books.suspects(refund).possibleDuplicates().forEach(later -> storeSuspectAnswer(null, later.id(), false));
     }
 
     private void storeSuspectAnswer(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
@@ -231,14 +231,14 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 .set(SUSPECT_ANSWERS.PAID, paid)
                 .set(SUSPECT_ANSWERS.AT, DatabaseClock.NOW)
                 .execute();
-        payment().recount();
+        payment().markForRecount();
     }
 
     /** The transfer that already counts for the refund, or else a new one for this proposal. */
     private LockedOutflow lockOrAddTransfer() {
-        Situation situation = rules.situation();
+        DecisionFacts situation = rules.situation();
         RefundHistory job = situation.job();
-        List<Outflow> made = job == null ? List.of() : situation.own(Outflow.Kind.TRANSFER);
+        List<Outflow> made = job == null ? List.of() : situation.ownOutflows(Outflow.Kind.TRANSFER);
         if (!made.isEmpty()) {
             return LockedOutflow.lock(sql(), made.getFirst().id());
         }
@@ -246,10 +246,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 sql(),
                 origin(),
                 Outflow.Kind.TRANSFER,
-                Outflow.transferOf(proposed.row().getId()));
-        transfer.belongTo(situation.payment());
+                Outflow.transferReference(proposed.row().getId()));
+        transfer.setPayment(situation.payment());
         if (job != null) {
-            transfer.pay(job.row());
+            transfer.linkToRefund(job.row());
         }
         transfer.setAmount(
                 job == null

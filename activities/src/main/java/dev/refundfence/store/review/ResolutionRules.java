@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Says which resolutions apply to a refund or a payment, what stops them, and which need two operators. Both the list of choices and the
  * check of a decision use these rules.
  */
-record ResolutionRules(Situation situation, ProviderContract contract, Staff staff) {
+record ResolutionRules(DecisionFacts situation, ProviderContract contract, OperatorPermissions staff) {
 
     private static final Refused AWAITS_READ = new Refused(
             Obstacle.MAY_BE_PAID,
@@ -46,14 +46,14 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     private static final Set<String> POSSIBLY_NOT_OWED_REASONS = Set.of(
             ReviewReason.REFUSAL_UNCLEAR.word(), ReviewReason.NOT_CAPTURED.word(), ReviewReason.CAPTURED_LESS.word());
 
-    List<Standing.Choice> choices() {
+    List<ReviewState.Choice> choices() {
         return Stream.of(Resolution.values())
                 .filter(this::applies)
                 .map(resolution -> {
                     Details likely = resolution == Resolution.CONFIRM_SUCCEEDED
                             ? bookingRules().likelyDetails()
                             : Details.NONE;
-                    return new Standing.Choice(resolution, needsTwo(resolution, likely), obstacle(resolution, likely));
+                    return new ReviewState.Choice(resolution, needsSecondOperator(resolution, likely), obstacle(resolution, likely));
                 })
                 .toList();
     }
@@ -84,15 +84,15 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
             case CONFIRM_SUCCEEDED ->
                 isInReview()
                         || (situation.refund().state().isClosed()
-                                && !situation.own(Kind.REFUND).isEmpty()
+                                && !situation.ownOutflows(Kind.REFUND).isEmpty()
                                 && (situation.refund().booking() == null
                                         || difference() == CaseReason.BOOKING_DIFFERS
                                         || difference() == CaseReason.NOT_PAID_AFTER_ALL));
             case PAID_ANOTHER_WAY ->
                 isOwed()
                         || (difference() == CaseReason.BOOKING_DIFFERS
-                                && !situation.own(Kind.TRANSFER).isEmpty());
-            case ALREADY_PAID -> isOwed() && !situation.suspects().mayHavePaid().isEmpty();
+                                && !situation.ownOutflows(Kind.TRANSFER).isEmpty());
+            case ALREADY_PAID -> isOwed() && !situation.suspects().candidatePayouts().isEmpty();
             case BOTH_OWED -> isOwed() && hasSuspects();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 situation.books().outflows().stream().anyMatch(outflow -> wouldChange(resolution, outflow));
@@ -107,7 +107,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return switch (resolution) {
             case CONFIRM_SUCCEEDED -> bookingRules().refusal(details);
             case ALREADY_PAID ->
-                situation.suspects().mayHavePaid().contains(outflow)
+                situation.suspects().candidatePayouts().contains(outflow)
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -137,39 +137,39 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
 
     private @Nullable Refused obstacle(Resolution resolution, Details details) {
         return switch (resolution) {
-            case CONFIRM_SUCCEEDED -> bookingRules().answersOurSend(details) ? null : sendRules().beforeOtherBooking();
+            case CONFIRM_SUCCEEDED -> bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToBookOtherRefund();
             case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
                 firstRefusal(
-                        () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && pendingForEver() != null
+                        () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && stuckPendingOutflow() != null
                                 ? refusalIfPaid(List.of())
-                                : refusalIfPaid(situation.books().paying(situation.refund())),
+                                : refusalIfPaid(situation.books().outflowsOf(situation.refund())),
                         () -> resolution == Resolution.ALREADY_PAID
                                 ? refusalIfMayHaveComeBack(situation.outflow(details.outflow()))
                                 : refusalIfReplacedByLaterRefund(),
-                        () -> sendRules().beforeEnd());
+                        () -> sendRules().refusalToEndUnpaid());
             case SEND_AGAIN ->
                 firstRefusal(
                         this::refusalIfCancelled,
-                        () -> refusalIfPaid(situation.books().paying(situation.refund())),
+                        () -> refusalIfPaid(situation.books().outflowsOf(situation.refund())),
                         () -> refusalIfSuspects(
-                                situation.suspects().ofSend(),
-                                situation.suspects().laterRefunds().stream()
+                                situation.suspects().outflowsBlockingSend(),
+                                situation.suspects().possibleDuplicates().stream()
                                         .filter(other -> other.byOperator()
                                                 || situation.refund().byOperator())
                                         .toList()),
-                        () -> sendRules().beforeResend());
+                        () -> sendRules().refusalToResend());
             case PAID_ANOTHER_WAY ->
                 firstRefusal(
-                        () -> refusalIfPaid(situation.own(Kind.REFUND)),
+                        () -> refusalIfPaid(situation.ownOutflows(Kind.REFUND)),
                         () -> situation.isTransferConfirmed()
                                 ? null
                                 : firstRefusal(
                                         this::refusalIfCancelled,
                                         this::refusalIfOtherMoney,
                                         this::refusalIfWebhookGap,
-                                        () -> sendRules().beforeEnd(),
+                                        () -> sendRules().refusalToEndUnpaid(),
                                         this::refusalIfPossiblyNotOwed));
-            case BOTH_OWED -> refusalIfPaid(situation.books().paying(situation.refund()));
+            case BOTH_OWED -> refusalIfPaid(situation.books().outflowsOf(situation.refund()));
             case DISMISS_OUTFLOW -> obstacleToDismissing(situation.outflow(details.outflow()));
             case ACCEPT_DIFFERENCE -> obstacleToAccepting(situation.storedCase(details.caseId()));
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
@@ -177,11 +177,11 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private @Nullable Refused obstacleToDismissing(@Nullable Outflow named) {
-        if (named == null || named.pays() == null) {
+        if (named == null || named.paysRefundId() == null) {
             return null;
         }
-        RefundJobsRecord paid = situation.sql().fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(named.pays()));
-        return new OpenSends(RefundHistory.read(situation.sql(), paid), contract).beforeDismissal();
+        RefundJobsRecord paid = situation.sql().fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(named.paysRefundId()));
+        return new InFlightSendRules(RefundHistory.read(situation.sql(), paid), contract).refusalToDismiss();
     }
 
     /**
@@ -189,7 +189,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
      * suffice, because its return would not reopen the case.
      */
     private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
-        if (named == null || !situation.isShort(named)) {
+        if (named == null || !situation.isUnderpaid(named)) {
             return null;
         }
         PaymentBooks books = situation.books();
@@ -197,10 +197,10 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         if (situation.disputed()) {
             return DISPUTED;
         }
-        if (!books.awaited().isEmpty()) {
-            return refusalForUnconfirmed(books.awaited().getLast());
+        if (!books.awaitedOutflows().isEmpty()) {
+            return refusalForUnconfirmed(books.awaitedOutflows().getLast());
         }
-        if (books.read() != PaymentBooks.Read.NOT_NEEDED) {
+        if (books.readState() != PaymentBooks.ReadState.NOT_NEEDED) {
             return AWAITS_READ;
         }
         long missing = books.shortfall(refund, books.outflows());
@@ -238,7 +238,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private @Nullable Refused refusalIfCancelled() {
-        return situation.row().getCancelRequested()
+        return situation.refundRow().getCancelRequested()
                 ? new Refused(
                         Obstacle.CANCEL_REQUESTED,
                         "its caller has cancelled it: book it if the provider has paid it, and otherwise end it with confirm_nothing_moved")
@@ -257,15 +257,15 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         if (situation.disputed()) {
             return DISPUTED;
         }
-        if (situation.books().read() != PaymentBooks.Read.NOT_NEEDED) {
+        if (situation.books().readState() != PaymentBooks.ReadState.NOT_NEEDED) {
             return AWAITS_READ;
         }
-        List<Outflow> awaited = situation.books().awaited().stream()
-                .filter(outflow -> !situation.own(Kind.TRANSFER).contains(outflow))
+        List<Outflow> awaited = situation.books().awaitedOutflows().stream()
+                .filter(outflow -> !situation.ownOutflows(Kind.TRANSFER).contains(outflow))
                 .toList();
         return awaited.isEmpty()
                 ? refusalIfSuspects(
-                        situation.suspects().ofTransfer(), situation.suspects().laterRefunds())
+                        situation.suspects().outflowsBlockingTransfer(), situation.suspects().possibleDuplicates())
                 : refusalForUnconfirmed(awaited.getLast());
     }
 
@@ -276,8 +276,8 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         // Check the provider's last refusal too: after a lost reply, a failover or an outage the review has another
         // reason.
         return Stream.concat(
-                        Stream.ofNullable(situation.row().getReviewReason()),
-                        Stream.ofNullable(situation.history().lastRefusal()).map(ReviewReason::word))
+                        Stream.ofNullable(situation.refundRow().getReviewReason()),
+                        Stream.ofNullable(situation.history().lastRefusalReason()).map(ReviewReason::word))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
                 .map(reason -> new Refused(
@@ -291,13 +291,13 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     /** Refuses to turn "paid another way" into "unpaid" while a later refund may cover the debt: the caller would request it again. */
     private @Nullable Refused refusalIfReplacedByLaterRefund() {
         return situation.refund().paidAnotherWay()
-                ? refusalIfSuspects(List.of(), situation.suspects().laterRefunds())
+                ? refusalIfSuspects(List.of(), situation.suspects().possibleDuplicates())
                 : null;
     }
 
     /** Refuses {@code already_paid} if the named outflow may have come back, or, if none is named yet, if all candidates may have. */
     private @Nullable Refused refusalIfMayHaveComeBack(@Nullable Outflow named) {
-        List<Outflow> suspects = named == null ? situation.suspects().mayHavePaid() : List.of(named);
+        List<Outflow> suspects = named == null ? situation.suspects().candidatePayouts() : List.of(named);
         return suspects.stream().allMatch(Outflow::mayHaveComeBack)
                 ? new Refused(
                         Obstacle.MAY_BE_PAID,
@@ -326,18 +326,18 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     /** Whether a second operator must approve. One suffices only to confirm what the evidence shows, within the four-eyes threshold. */
-    boolean needsTwo(Resolution resolution, Details details) {
+    boolean needsSecondOperator(Resolution resolution, Details details) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> false;
             case CONFIRM_NOTHING_MOVED ->
                 !isInReview()
-                        || !staff.mayDecideAlone(situation.ordered())
+                        || !staff.mayDecideAlone(situation.requestedAmount())
                         || refusalIfPossiblyNotOwed() != null
                         || isPayingWithoutId()
-                        || pendingForEver() != null
-                        || bookingRules().unclearDifference() != null
+                        || stuckPendingOutflow() != null
+                        || bookingRules().newestUnclearLookUp() != null
                         || sendRules().isProviderSilent();
-            case CONFIRM_SUCCEEDED -> bookingRules().needsTwo(details, staff);
+            case CONFIRM_SUCCEEDED -> bookingRules().needsSecondOperator(details, staff);
             default -> true;
         };
     }
@@ -347,10 +347,10 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
      * 30.00 by a webhook that is lost. Two operators then end the refund and dismiss that outflow in one decision.
      */
     @Nullable
-    Outflow pendingForEver() {
-        List<Outflow> own = situation.books().paying(situation.refund());
+    Outflow stuckPendingOutflow() {
+        List<Outflow> own = situation.books().outflowsOf(situation.refund());
         boolean onlyPeopleCanTell = contract.lookup().ways().isEmpty()
-                && ReviewReason.PENDING_TOO_LONG.word().equals(situation.row().getReviewReason());
+                && ReviewReason.PENDING_TOO_LONG.word().equals(situation.refundRow().getReviewReason());
         return onlyPeopleCanTell && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
@@ -363,7 +363,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                         outcome instanceof ProviderOutcome.Pending || outcome instanceof ProviderOutcome.Mismatch);
     }
 
-    /** What the resolution does to its {@linkplain Situation#amount amount}. */
+    /** What the resolution does to its {@linkplain DecisionFacts#amount amount}. */
     MoneyEffect effect(Resolution resolution, Details details) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> MoneyEffect.NONE;
@@ -382,7 +382,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
 
     /** Whether the refund is in review because other money may have paid its debt, so that {@code both_owed} sends it. */
     boolean resumesSend() {
-        return ReviewReason.REFUNDED_OUTSIDE.word().equals(situation.row().getReviewReason());
+        return ReviewReason.REFUNDED_OUTSIDE.word().equals(situation.refundRow().getReviewReason());
     }
 
     private static boolean wouldChange(Resolution resolution, Outflow outflow) {
@@ -393,14 +393,14 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
                 && !outflow.status().overruled()) {
             return false;
         }
-        return outflow.status().isInDoubt()
+        return outflow.status().hasContradictingHint()
                 || (resolution == Resolution.CONFIRM_OUTFLOW ? !outflow.isConfirmed() : outflow.counts());
     }
 
     private static boolean isAcceptable(@Nullable CasesRecord stored) {
         return stored != null
                 && !stored.getAccepted()
-                && Worded.parse(CaseReason.class, stored.getReason()).isDifference();
+                && Worded.parse(CaseReason.class, stored.getReason()).canBeAccepted();
     }
 
     /** Whether the customer may still be owed this refund. One that was refused at acceptance or cancelled was never owed. */
@@ -415,13 +415,13 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
     }
 
     private boolean hasSuspects() {
-        return !situation.suspects().mayHavePaid().isEmpty()
-                || !situation.suspects().dismissed().isEmpty()
-                || !situation.suspects().laterRefunds().isEmpty();
+        return !situation.suspects().candidatePayouts().isEmpty()
+                || !situation.suspects().dismissedOutflows().isEmpty()
+                || !situation.suspects().possibleDuplicates().isEmpty();
     }
 
     private @Nullable CaseReason difference() {
-        return situation.books().difference(situation.refund());
+        return situation.books().closedRefundMismatch(situation.refund());
     }
 
     private boolean isInReview() {
@@ -432,7 +432,7 @@ record ResolutionRules(Situation situation, ProviderContract contract, Staff sta
         return new BookingRules(situation);
     }
 
-    private OpenSends sendRules() {
-        return new OpenSends(situation.history(), contract);
+    private InFlightSendRules sendRules() {
+        return new InFlightSendRules(situation.history(), contract);
     }
 }

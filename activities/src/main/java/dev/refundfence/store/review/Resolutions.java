@@ -22,7 +22,7 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.RefundHistory;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.review.DecisionStep.ReadFirst;
 import dev.refundfence.store.review.Proposal.Details;
@@ -67,7 +67,7 @@ public final class Resolutions {
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
     private final Function<PaymentQuery, PaymentRead> payments;
-    private final Staff staff;
+    private final OperatorPermissions staff;
     private final DailyLimits limits;
 
     /**
@@ -78,7 +78,7 @@ public final class Resolutions {
             Transactions transactions,
             Function<String, @Nullable ProviderContract> contracts,
             Function<PaymentQuery, PaymentRead> payments,
-            Staff staff,
+            OperatorPermissions staff,
             DailyLimits limits) {
         this.limits = limits;
         this.payments = payments;
@@ -88,42 +88,42 @@ public final class Resolutions {
     }
 
     /** How many refunds one request decides. */
-    public enum Manner {
-        SINGLY,
+    public enum DecisionMode {
+        SINGLE,
         /** Every resolution but {@code look_up_again} then needs two operators, because many small refunds add up to a large sum. */
-        IN_BULK
+        BULK
     }
 
     /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
-    public @Nullable Standing standing(Subject subject) {
+    public @Nullable ReviewState reviewState(Subject subject) {
         return transactions
                 .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(situation -> {
                     ResolutionRules rules = rules(situation);
-                    return situation.standing(rules == null ? List.of() : rules.choices());
+                    return situation.reviewState(rules == null ? List.of() : rules.choices());
                 }))
-                .filter(standing -> VisibleCallers.include(subject.scope().value()))
+                .filter(standing -> VisibleCallers.isVisible(subject.scope().value()))
                 .orElse(null);
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
-    public ResolutionAnswer propose(Proposal proposal, Manner manner) {
-        if (!staff.has(proposal.proposedBy(), Staff.Role.REVIEWER)) {
+    public ResolutionAnswer propose(Proposal proposal, DecisionMode manner) {
+        if (!staff.hasRole(proposal.proposedBy(), OperatorPermissions.Role.REVIEWER)) {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
         ResolutionAnswer answer = run(null, (sql, read) -> {
             Subject subject = proposal.subject();
-            Locked locked = VisibleCallers.include(subject.scope().value()) ? lock(sql, subject, read) : null;
+            Locked locked = VisibleCallers.isVisible(subject.scope().value()) ? lock(sql, subject, read) : null;
             if (locked == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
             }
-            Situation situation = locked.situation();
+            DecisionFacts situation = locked.situation();
             String hash = Sha256.hex(proposal.toString());
             ReviewResolutionsRecord same =
                     sql.fetchOne(REVIEW_RESOLUTIONS, situation.resolutions(), REVIEW_RESOLUTIONS.REQUEST_HASH.eq(hash));
             if (same != null) {
                 return TransactionResult.rollBack(answerToRepeat(same));
             }
-            DecisionStep refused = situation.version().equals(proposal.seen())
+            DecisionStep refused = situation.version().equals(proposal.seenVersion())
                     ? refusal(situation, proposal.resolution(), proposal.details(), manner, locked.read(), false)
                     : CHANGED;
             return refused == null ? TransactionResult.commit(store(locked, proposal, hash, manner)) : refuse(refused);
@@ -136,12 +136,12 @@ public final class Resolutions {
         return answer;
     }
 
-    private ResolutionAnswer store(Locked locked, Proposal proposal, String hash, Manner manner) {
-        Situation situation = locked.situation();
+    private ResolutionAnswer store(Locked locked, Proposal proposal, String hash, DecisionMode manner) {
+        DecisionFacts situation = locked.situation();
         ResolutionRules rules = Objects.requireNonNull(rules(situation));
         Resolution resolution = proposal.resolution();
-        boolean needsTwo = rules.needsTwo(resolution, proposal.details())
-                || (manner == Manner.IN_BULK && resolution != Resolution.LOOK_UP_AGAIN);
+        boolean needsTwo = rules.needsSecondOperator(resolution, proposal.details())
+                || (manner == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
         situation
                 .sql()
                 .update(REVIEW_RESOLUTIONS)
@@ -150,11 +150,11 @@ public final class Resolutions {
                 .execute();
         ProposedResolution stored =
                 ProposedResolution.add(situation, proposal, hash, rules.effect(resolution, proposal.details()));
-        stored.record(
+        stored.writeAuditLog(
                 situation,
                 needsTwo ? Kind.PROPOSE_RESOLUTION : Kind.RESOLVE,
                 proposal.proposedBy(),
-                proposal.grounds().reason());
+                proposal.justification().reason());
         var effects = new ResolutionEffects(rules, locked.refund(), stored);
         if (!needsTwo) {
             return effects.apply(null);
@@ -165,14 +165,14 @@ public final class Resolutions {
         return new AwaitingApproval(stored.row().getId());
     }
 
-    /** Applies somebody else's proposal, if its facts are unchanged. {@code effect}: the {@link Standing#effect} that the approver was shown. */
-    public ResolutionAnswer approve(long id, String effect, String approver, Manner manner) {
-        if (!staff.has(approver, Staff.Role.APPROVER)) {
+    /** Applies somebody else's proposal, if its facts are unchanged. {@code effect}: the {@link ReviewState#effect} that the approver was shown. */
+    public ResolutionAnswer approve(long id, String effect, String approver, DecisionMode manner) {
+        if (!staff.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
             return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
         return decideOnProposal(id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, staff), (locked, stored) -> {
             ReviewResolutionsRecord row = stored.row();
-            Situation situation = locked.situation();
+            DecisionFacts situation = locked.situation();
             Refused notThisApprover = stored.refusalOfApprover(stored.author(situation), approver, staff);
             if (notThisApprover != null) {
                 return refuse(notThisApprover);
@@ -200,14 +200,14 @@ public final class Resolutions {
             if (refused != null) {
                 return refuse(refused);
             }
-            stored.record(situation, Kind.APPROVE_RESOLUTION, approver, row.getReason());
+            stored.writeAuditLog(situation, Kind.APPROVE_RESOLUTION, approver, row.getReason());
             return TransactionResult.commit(new Applied(id, false));
         });
     }
 
     /** Applies an approved proposal and returns null, or returns what stops it now. */
-    private @Nullable DecisionStep apply(Locked locked, ProposedResolution stored, String approver, Manner manner) {
-        Situation situation = locked.situation();
+    private @Nullable DecisionStep apply(Locked locked, ProposedResolution stored, String approver, DecisionMode manner) {
+        DecisionFacts situation = locked.situation();
         DecisionStep refused = refusal(situation, stored.resolution(), stored.details(), manner, locked.read(), true);
         if (refused == null) {
             new ResolutionEffects(Objects.requireNonNull(rules(situation)), locked.refund(), stored).apply(approver);
@@ -239,7 +239,7 @@ public final class Resolutions {
             }
             if (stored.isOpen()) {
                 stored.close(REJECTED);
-                stored.record(locked.situation(), Kind.REJECT_RESOLUTION, operator, reason);
+                stored.writeAuditLog(locked.situation(), Kind.REJECT_RESOLUTION, operator, reason);
             }
             return TransactionResult.commit(new Rejected(id));
         });
@@ -261,7 +261,7 @@ public final class Resolutions {
             BiFunction<Locked, ProposedResolution, TransactionResult<DecisionStep>> action) {
         return run(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
-            if (found == null || !VisibleCallers.include(found.row().getScope())) {
+            if (found == null || !VisibleCallers.isVisible(found.row().getScope())) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
             }
             if (found.row().getProvider() != null) {
@@ -283,11 +283,11 @@ public final class Resolutions {
 
     /** A refusal, or the read that the decision needs first; null if it may be applied. */
     private @Nullable DecisionStep refusal(
-            Situation situation,
+            DecisionFacts situation,
             Resolution resolution,
             Details details,
-            Manner manner,
-            ReadRules.@Nullable Read read,
+            DecisionMode manner,
+            PaymentReadRules.@Nullable CompletedRead read,
             boolean isApproval) {
         ResolutionRules rules = rules(situation);
         if (rules == null) {
@@ -296,21 +296,21 @@ public final class Resolutions {
                     "the provider is not configured here: set or enable refunds.providers."
                             + situation.payment().getProvider());
         }
-        if (manner == Manner.IN_BULK
+        if (manner == DecisionMode.BULK
                 && (!resolution.isAllowedInBulk()
-                        || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.pendingForEver() != null))) {
+                        || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.stuckPendingOutflow() != null))) {
             return new Refused(
                     Obstacle.NOT_IN_BULK, resolution.word() + " is not allowed in bulk here: decide this refund by itself");
         }
         Refused refused = rules.refusal(resolution, details);
-        var reads = new ReadRules(situation, rules.contract());
+        var reads = new PaymentReadRules(situation, rules.contract());
         if (refused != null) {
             return refused;
         }
         PaymentQuery query = reads.query(resolution, isApproval);
         // A bulk decision reads no payments: hundreds of reads at once could get our account locked out by the
         // provider.
-        if (query != null && manner == Manner.IN_BULK) {
+        if (query != null && manner == DecisionMode.BULK) {
             return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
         }
         if (query != null && read == null) {
@@ -319,30 +319,30 @@ public final class Resolutions {
         return reads.refusal(resolution, query == null ? null : read);
     }
 
-    private @Nullable ResolutionRules rules(Situation situation) {
+    private @Nullable ResolutionRules rules(DecisionFacts situation) {
         ProviderContract contract = contracts.apply(situation.payment().getProvider());
         return contract == null ? null : new ResolutionRules(situation, contract, staff);
     }
 
     /** The transaction of a decision. It runs again with {@code read} if it has answered {@link ReadFirst}. */
     private interface Decision {
-        TransactionResult<DecisionStep> make(DSLContext sql, ReadRules.@Nullable Read read);
+        TransactionResult<DecisionStep> make(DSLContext sql, PaymentReadRules.@Nullable CompletedRead read);
     }
 
-    private ResolutionAnswer run(ReadRules.@Nullable Read read, Decision decision) {
+    private ResolutionAnswer run(PaymentReadRules.@Nullable CompletedRead read, Decision decision) {
         try {
             DecisionStep step = transactions.run(sql -> decision.make(sql, read));
             return switch (step) {
                 case ResolutionAnswer answer -> answer;
                 case ReadFirst(PaymentQuery query, Instant at) ->
-                    run(new ReadRules.Read(payments.apply(query), at), decision);
+                    run(new PaymentReadRules.CompletedRead(payments.apply(query), at), decision);
             };
         } catch (DuplicateKeyException taken) {
             // The operator gave a provider id that belongs to another refund. That is a refusal, not an error.
             if (!taken.isOn("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
             }
-            return BookingRules.taken();
+            return BookingRules.refundIdTaken();
         }
     }
 
@@ -351,24 +351,24 @@ public final class Resolutions {
     }
 
     /** {@code refund} is null for a decision about the payment, and {@code read} until the payment has been read at its provider. */
-    private record Locked(@Nullable LockedRefund refund, Situation situation, ReadRules.@Nullable Read read) {}
+    private record Locked(@Nullable LockedRefund refund, DecisionFacts situation, PaymentReadRules.@Nullable CompletedRead read) {}
 
-    private static @Nullable Locked lock(DSLContext sql, Subject subject, ReadRules.@Nullable Read read) {
+    private static @Nullable Locked lock(DSLContext sql, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
             LockedPayment payment = LockedPayment.lock(sql, scope.value(), paymentId);
-            return payment == null ? null : new Locked(null, Situation.of(payment, null), read);
+            return payment == null ? null : new Locked(null, DecisionFacts.of(payment, null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
-        return refund == null ? null : new Locked(refund, Situation.of(refund.payment, refund.history()), read);
+        return refund == null ? null : new Locked(refund, DecisionFacts.of(refund.payment, refund.history()), read);
     }
 
-    private static @Nullable Situation readWithoutLock(DSLContext sql, Subject subject) {
+    private static @Nullable DecisionFacts readWithoutLock(DSLContext sql, Subject subject) {
         if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
-            PaymentsRecord payment = Balances.find(sql, scope.value(), paymentId);
-            return payment == null ? null : Situation.peek(sql, payment, null);
+            PaymentsRecord payment = PaymentTables.find(sql, scope.value(), paymentId);
+            return payment == null ? null : DecisionFacts.readWithoutLock(sql, payment, null);
         }
         RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
-        PaymentsRecord payment = row == null ? null : Balances.find(sql, row.getScope(), row.getPaymentId());
-        return row == null || payment == null ? null : Situation.peek(sql, payment, RefundHistory.read(sql, row));
+        PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getScope(), row.getPaymentId());
+        return row == null || payment == null ? null : DecisionFacts.readWithoutLock(sql, payment, RefundHistory.read(sql, row));
     }
 }

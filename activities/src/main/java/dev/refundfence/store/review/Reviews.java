@@ -13,7 +13,7 @@ import dev.refundfence.core.Scope;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PageCursor;
@@ -41,18 +41,18 @@ import org.jspecify.annotations.Nullable;
 public final class Reviews {
 
     /** Payloads are shown truncated to this many characters. */
-    public static final int LONGEST_PAYLOAD = 4_000;
+    public static final int MAX_PAYLOAD_LENGTH = 4_000;
 
     /** The maximum number of rows in a page. */
-    public static final int LONGEST_PAGE = 500;
+    public static final int MAX_PAGE_SIZE = 500;
 
-    /** The columns of {@code provider_observations}, with the payload cut after {@link #LONGEST_PAYLOAD} characters. */
-    public static final List<SelectFieldOrAsterisk> OBSERVATION = List.of(
+    /** The columns of {@code provider_observations}, with the payload cut after {@link #MAX_PAYLOAD_LENGTH} characters. */
+    public static final List<SelectFieldOrAsterisk> OBSERVATION_COLUMNS = List.of(
             PROVIDER_OBSERVATIONS.asterisk().except(PROVIDER_OBSERVATIONS.PAYLOAD),
-            DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, LONGEST_PAYLOAD).as("payload"));
+            DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, MAX_PAYLOAD_LENGTH).as("payload"));
 
     /** The reason of a refund that waits for the approval of its send. */
-    public static final String HELD_APPROVAL = Waits.cause(Hold.APPROVAL);
+    public static final String HELD_APPROVAL = Waits.waitsForValue(HoldReason.APPROVAL);
 
     /** The id of the proposal to send a refund that is held for approval. */
     private static final Field<Long> SEND_PROPOSAL = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
@@ -108,23 +108,23 @@ public final class Reviews {
 
     /**
      * A table of the refunds in review, the open cases and the other waiting proposals, with the columns of {@link OpenReview}. It has the
-     * {@link WaitingRefunds#MOST} oldest of each reason, plus the refunds with the newest proposals, so that approvers always find those.
+     * {@link WaitingRefunds#MAX_PER_GROUP} oldest of each reason, plus the refunds with the newest proposals, so that approvers always find those.
      *
      * @param besides the {@code waits_for} values of further refunds to list, such as {@code returned}
      * @param provider lists only this provider's cases; null for all
      * @param after the end of the previous page; null for the first page
      */
-    public static Table<?> oldest(
+    public static Table<?> oldestOpenReviews(
             DSLContext sql, Set<String> besides, @Nullable String provider, @Nullable PageCursor after) {
-        Select<Record1<Long>> refunds = WaitingRefunds.oldest(
+        Select<Record1<Long>> refunds = WaitingRefunds.longestWaitingIds(
                         sql,
-                        group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW)
+                        group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW_PREFIX)
                                 || besides.contains(group.waitsFor()),
                         PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
                                 .and(VisibleCallers.condition(REFUND_JOBS.SCOPE)),
-                        WaitingRefunds.MOST)
+                        WaitingRefunds.MAX_PER_GROUP)
                 .union(DSL.select(REFUND_JOBS.ID)
-                        .from(WaitingRefunds.rows(newestProposals(REVIEW_RESOLUTIONS.JOB_ID)))
+                        .from(WaitingRefunds.joinRefunds(newestProposals(REVIEW_RESOLUTIONS.JOB_ID)))
                         .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
         Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
                 .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
@@ -136,13 +136,13 @@ public final class Reviews {
                 .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_status"))
                 .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
                 .orderBy(REVIEW_RESOLUTIONS.ID.desc())
-                .limit(WaitingRefunds.MOST);
+                .limit(WaitingRefunds.MAX_PER_GROUP);
     }
 
-    /** As {@link #oldest}, for one refund. Its proposal or its cases come first. */
-    public static Table<?> of(RefundJobsRecord refund, Set<String> besides) {
+    /** As {@link #oldestOpenReviews}, for one refund. Its proposal or its cases come first. */
+    public static Table<?> openReviewsOf(RefundJobsRecord refund, Set<String> besides) {
         return openReviewsTable(
-                WaitingRefunds.ids(REFUND_JOBS.ID.eq(refund.getId())),
+                WaitingRefunds.selectIds(REFUND_JOBS.ID.eq(refund.getId())),
                 besides,
                 "uk_cases_once",
                 DSL.and(
@@ -176,7 +176,7 @@ public final class Reviews {
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
                 .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not(), visible)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
-                .and(Orphans.noRow(
+                .and(Orphans.notExists(
                         CASES,
                         isPayment(CASES.SCOPE, CASES.PAYMENT_ID),
                         CASES.ACCEPTED.isFalse(),
@@ -195,7 +195,7 @@ public final class Reviews {
                             whichCases,
                             visible)
                     .orderBy(CASES.OPENED_AT, CASES.JOB_ID)
-                    .limit(WaitingRefunds.MOST));
+                    .limit(WaitingRefunds.MAX_PER_GROUP));
         }
         Field<String> reason = DSL.when(inReview, REFUND_JOBS.REVIEW_REASON)
                 .when(
@@ -205,7 +205,7 @@ public final class Reviews {
         Field<Long> proposal =
                 DSL.when(inReview, waitingProposalId()).when(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL), SEND_PROPOSAL);
         return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
-                        .from(WaitingRefunds.rows(refunds)
+                        .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
                                 .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
                         .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(besides)), visible))
@@ -265,7 +265,7 @@ public final class Reviews {
     /** The oldest {@code limit} of the open orphans that {@link Orphans#countRecent} counts. */
     public List<Orphan> recentOrphans(int limit) {
         return transactions.read(
-                sql -> Orphans.page(sql, Orphans.beforeRecent(sql), limit).items());
+                sql -> Orphans.page(sql, Orphans.idBeforeRecent(sql), limit).items());
     }
 
     /**

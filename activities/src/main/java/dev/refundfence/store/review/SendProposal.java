@@ -1,7 +1,7 @@
 package dev.refundfence.store.review;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.job.CancelRule;
@@ -40,7 +40,7 @@ final class SendProposal {
     static @Nullable Refused approve(
             LockedRefund refund, ProposedResolution proposed, OtherMoney shown, String approver, DailyLimits limits) {
         RefundJobsRecord row = refund.row;
-        proposed.row().setNewestShown(shown.newestRefundId());
+        proposed.row().setNewestIdShownToApprover(shown.newestRefundId());
         proposed.markApplied(approver, refund.now());
         Holds.update(refund);
         // A caller's request was counted against the daily limit when it was accepted; an operator's is counted now.
@@ -48,8 +48,8 @@ final class SendProposal {
             return null;
         }
         // Whether an operator's refund opens a case depends on which other refunds the approver was shown.
-        refund.payment.recount();
-        return limits.count(refund.sql, Jobs.request(row), refund.now()) == null
+        refund.payment.markForRecount();
+        return limits.tryCount(refund.sql, Jobs.request(row), refund.now()) == null
                 ? null
                 : new Refused(
                         Obstacle.DAILY_LIMIT_EXCEEDED,
@@ -59,13 +59,13 @@ final class SendProposal {
 
     /** Cancels the refund, which frees its amount. Returns why it could not, or null. */
     static @Nullable Refused reject(LockedRefund refund, String reason, String operator) {
-        if (!CancelRule.allows(refund)) {
+        if (!CancelRule.canCancel(refund)) {
             return new Refused(
                     Obstacle.TOO_EARLY,
                     "the refund must be looked up before it can be rejected; try again when it is held");
         }
         refund.row.setFailureCode(Resolutions.REJECTED);
-        Transitions.apply(refund, Cause.CANCELLED, operator, reason);
+        Transitions.apply(refund, TransitionCause.CANCELLED, operator, reason);
         return null;
     }
 }

@@ -1,12 +1,12 @@
 package dev.refundfence.store.review;
 
 import java.util.Objects;
-import static dev.refundfence.schema.Tables.CLOSED_GAPS;
+import static dev.refundfence.schema.Tables.CLOSED_WEBHOOK_GAPS;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.schema.tables.records.ClosedGapsRecord;
+import dev.refundfence.schema.tables.records.ClosedWebhookGapsRecord;
 import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -42,9 +42,9 @@ public final class WebhookGaps {
             "look again: the gap is closed, has grown, or its proposal is not the one you saw");
 
     private final Transactions transactions;
-    private final Staff staff;
+    private final OperatorPermissions staff;
 
-    public WebhookGaps(Transactions transactions, Staff staff) {
+    public WebhookGaps(Transactions transactions, OperatorPermissions staff) {
         this.transactions = transactions;
         this.staff = staff;
     }
@@ -106,7 +106,7 @@ public final class WebhookGaps {
                         row.getReason(),
                         row.getProposedBy(),
                         row.getProposedAt()));
-        Long closedEpoch = sql.fetchValue(CLOSED_GAPS.CLOSED_EPOCH, CLOSED_GAPS.PROVIDER.eq(provider));
+        Long closedEpoch = sql.fetchValue(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH, CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider));
         // If the gap of an earlier failover is still open, the combined gap began at an unknown time before lost_from.
         boolean isStartKnown = Objects.requireNonNullElse(closedEpoch, 0L) >= loss.getEpochBeforeLoss();
         return new Gap(
@@ -114,8 +114,8 @@ public final class WebhookGaps {
     }
 
     /** Proposes to accept the provider's gap for all its payments. If a proposal waits already, the answer names that one. */
-    public ResolutionAnswer propose(String provider, long version, Proposal.Grounds grounds, String operator) {
-        if (!staff.has(operator, Staff.Role.REVIEWER)) {
+    public ResolutionAnswer propose(String provider, long version, Proposal.Justification grounds, String operator) {
+        if (!staff.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
         return transactions.write(sql -> {
@@ -155,9 +155,9 @@ public final class WebhookGaps {
 
     /** Closes the gap, unless it is closed already or another failover has widened it since the proposal. */
     static ResolutionAnswer approve(
-            DSLContext sql, ProposedResolution proposal, String effect, String approver, Staff staff) {
+            DSLContext sql, ProposedResolution proposal, String effect, String approver, OperatorPermissions staff) {
         ReviewResolutionsRecord row = proposal.row();
-        ClosedGapsRecord closed = lock(sql, row.getProvider());
+        ClosedWebhookGapsRecord closed = lock(sql, row.getProvider());
         row.refresh();
         Refused refused = proposal.refusalOfApprover(row.getProposedBy(), approver, staff);
         if (refused != null) {
@@ -196,11 +196,11 @@ public final class WebhookGaps {
     }
 
     /** Every change of the provider's gap, or of a proposal about it, takes this lock first. */
-    private static ClosedGapsRecord lock(DSLContext sql, String provider) {
+    private static ClosedWebhookGapsRecord lock(DSLContext sql, String provider) {
         sql.execute(
-                "INSERT INTO closed_gaps (provider) VALUES (?) ON DUPLICATE KEY UPDATE provider = provider", provider);
-        return sql.selectFrom(CLOSED_GAPS)
-                .where(CLOSED_GAPS.PROVIDER.eq(provider))
+                "INSERT INTO closed_webhook_gaps (provider) VALUES (?) ON DUPLICATE KEY UPDATE provider = provider", provider);
+        return sql.selectFrom(CLOSED_WEBHOOK_GAPS)
+                .where(CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider))
                 .forUpdate()
                 .fetchSingle();
     }

@@ -6,7 +6,7 @@ import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
 import dev.refundfence.provider.SettlementLine.Status;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.database.Transactions;
@@ -32,12 +32,12 @@ record AbsentRefunds(Transactions transactions, Content account) {
 
     /**
      * @param isReturn true if the files lack the refund's return; false if they lack the refund itself
-     * @param since when we booked that refund or return
+     * @param bookedAt when we booked that refund or return
      */
-    record Absent(String providerRefundId, InBooks books, boolean isReturn, Instant since) {}
+    record Absent(String providerRefundId, InBooks inBooks, boolean isReturn, Instant bookedAt) {}
 
     /** Passes on the absent refunds that were booked in this period (inclusive), oldest first. {@code action} runs outside transactions. */
-    void forEachBatch(Instant since, Instant until, Consumer<List<Absent>> action) {
+    void forEachChunk(Instant since, Instant until, Consumer<List<Absent>> action) {
         Instant next = since;
         while (!next.isAfter(until)) {
             Instant from = next;
@@ -67,7 +67,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
     }
 
     /** The refund with this id and its return, as far as they are absent from the files. */
-    List<Absent> of(DSLContext sql, String providerRefundId) {
+    List<Absent> ofRefund(DSLContext sql, String providerRefundId) {
         Table<?> bookings = REFUND_JOBS.join(OUTFLOWS).on(Outflows.IS_BOOKING);
         Condition which = REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId);
         return Stream.of(false, true)
@@ -80,11 +80,11 @@ record AbsentRefunds(Transactions transactions, Content account) {
         Stream<Status> showing = isReturn
                 ? Stream.of(Status.FAILED, Status.RETURNED)
                 : Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED);
-        return sql.select(OUTFLOWS.REFERENCE, Books.job(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY), bookedAt)
+        return sql.select(OUTFLOWS.REFERENCE, RecordMatcher.selectInBooks(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY), bookedAt)
                 .from(bookings)
                 .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 // No file can name a refund that has no id at its provider.
-                .and(OUTFLOWS.REFERENCE.ne(DSL.concat(DSL.inline(ShownRefund.LOCAL), REFUND_JOBS.PROVIDER_KEY)))
+                .and(OUTFLOWS.REFERENCE.ne(DSL.concat(DSL.inline(ParsedRefund.LOCAL_ID_PREFIX), REFUND_JOBS.PROVIDER_KEY)))
                 // An earlier refund that the caller declared is not expected in any period, because its date is
                 // unverified.
                 .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
@@ -95,7 +95,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
                         .straightJoin(SETTLEMENT_FILES)
                         .on(SETTLEMENT_FILES.ID.eq(SETTLEMENT_LINES.FILE_ID))
                         .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
-                        .and(SettlementFiles.counts(account))
+                        .and(SettlementFiles.isStoredFileOf(account))
                         .and(SETTLEMENT_LINES.STATUS.in(
                                 showing.map(Status::word).toList())))
                 .orderBy(bookedAt)

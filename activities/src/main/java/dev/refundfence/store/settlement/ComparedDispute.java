@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The chargebacks and reversals of one dispute in a settlement file, and how they differ from our records. Pure.
  *
- * @param here the dispute's lines in this file, in order; not empty
- * @param everywhere the dispute's lines in all files of the account, this one included
+ * @param linesInFile the dispute's lines in this file, in order; not empty
+ * @param linesInAllFiles the dispute's lines in all files of the account, this one included
  * @param outflow the dispute's outflow; null if our records have none
  * @param providerPaymentIds the payment ids that our records have for that outflow
  * @param inBooks null unless that outflow belongs to a registered payment
  */
 record ComparedDispute(
-        List<SettlementLine> here,
-        List<SettlementLine> everywhere,
+        List<SettlementLine> linesInFile,
+        List<SettlementLine> linesInAllFiles,
         @Nullable Outflow outflow,
         List<String> providerPaymentIds,
         @Nullable InBooks inBooks) {
@@ -37,7 +37,7 @@ record ComparedDispute(
             return DifferenceKind.CHARGEBACK;
         }
         if (outflow == null || inBooks == null) {
-            boolean mayBeOurs = everywhere.stream()
+            boolean mayBeOurs = linesInAllFiles.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
             // Without dates, the reversal may be that of an earlier chargeback in a file that is missing.
             Instant taken = newestDate(Status.CHARGEBACK);
@@ -55,7 +55,7 @@ record ComparedDispute(
         }
         if (outflow.isConfirmed()) {
             boolean isTakenTwice = countEntries(Status.CHARGEBACK) - countEntries(Status.CHARGEBACK_REVERSED) > 1;
-            return isTakenTwice || here.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
+            return isTakenTwice || linesInFile.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
                     ? DifferenceKind.OTHER_AMOUNT
                     : null;
         }
@@ -77,13 +77,13 @@ record ComparedDispute(
         if (isDismissed) {
             // Keep only the reversal. Operators may have dismissed this loss as a duplicate of one that the caller
             // reported, and the reversal then questions the caller's loss.
-            return here.stream()
+            return linesInFile.stream()
                     .filter(line -> !isChargedBack() && line.status() != Status.CHARGEBACK)
                     .toList();
         }
         // A reversal is dropped if the files together still show the money as gone and the provider never answered.
         boolean canBeAsked = outflow != null && outflow.status().proven() != null;
-        return here.stream()
+        return linesInFile.stream()
                 .filter(line -> canBeAsked || line.status() == Status.CHARGEBACK || !isChargedBack())
                 .sorted(Comparator.comparing(SettlementLine::status))
                 .toList();
@@ -95,7 +95,7 @@ record ComparedDispute(
                 && outflow.isConfirmed()
                 && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED
                 && countEntries(Status.CHARGEBACK) == 1
-                && everywhere.stream()
+                && linesInAllFiles.stream()
                         .allMatch(line -> line.status() == Status.CHARGEBACK
                                 && line.amount().equals(outflow.amount())
                                 && providerPaymentIds.containsAll(line.providerPaymentIds()));
@@ -117,14 +117,14 @@ record ComparedDispute(
                 .map(SettlementLine::providerPaymentIds)
                 .distinct()
                 .count();
-        return (payments > 1 || chargebackVariants(everywhere).distinct().count() > countEntries(Status.CHARGEBACK))
+        return (payments > 1 || chargebackVariants(linesInAllFiles).distinct().count() > countEntries(Status.CHARGEBACK))
                 && (outflow == null || outflow.status().proven() == null);
     }
 
     /** Whether this file has a chargeback line whose entry, amount or payment appears in no other file. */
     private boolean hasNewVariant() {
-        List<String> own = chargebackVariants(here).toList();
-        List<String> all = chargebackVariants(everywhere).toList();
+        List<String> own = chargebackVariants(linesInFile).toList();
+        List<String> all = chargebackVariants(linesInAllFiles).toList();
         return own.stream()
                 .anyMatch(version -> Collections.frequency(own, version) == Collections.frequency(all, version));
     }
@@ -132,7 +132,7 @@ record ComparedDispute(
     private static Stream<String> chargebackVariants(List<SettlementLine> lines) {
         return lines.stream()
                 .filter(line -> line.status() == Status.CHARGEBACK)
-                .map(line -> line.entry() + " " + line.amount() + " " + line.providerPaymentIds());
+                .map(line -> line.bookingId() + " " + line.amount() + " " + line.providerPaymentIds());
     }
 
     /** Whether the files show a second chargeback, and the customer still has its money or a part of it. */
@@ -147,31 +147,31 @@ record ComparedDispute(
         long unreversed = countEntries(Status.CHARGEBACK) - countEntries(Status.CHARGEBACK_REVERSED);
         return (unreversed == 0 || (unreversed == 1 && back > 0))
                 && sum(Status.CHARGEBACK) - back == booked.minor()
-                && everywhere.stream().allMatch(line -> line.amount().currency().equals(booked.currency()));
+                && linesInAllFiles.stream().allMatch(line -> line.amount().currency().equals(booked.currency()));
     }
 
     /** The date of the newest line with this status; null if there is none, or if one has no date. */
     private @Nullable Instant newestDate(Status status) {
         List<@Nullable Instant> dates =
-                lines(status).<@Nullable Instant>map(SettlementLine::at).toList();
+                lines(status).<@Nullable Instant>map(SettlementLine::bookedAt).toList();
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 
     /** The sum of the lines with this status, in minor units. An entry that several files repeat counts once. */
     private long sum(Status status) {
         return lines(status)
-                .map(line -> Map.entry(line.entry(), line.amount()))
+                .map(line -> Map.entry(line.bookingId(), line.amount()))
                 .distinct()
                 .mapToLong(entry -> entry.getValue().minor())
                 .sum();
     }
 
     private long countEntries(Status status) {
-        return lines(status).map(SettlementLine::entry).distinct().count();
+        return lines(status).map(SettlementLine::bookingId).distinct().count();
     }
 
     private Stream<SettlementLine> lines(Status status) {
-        return everywhere.stream().filter(other -> other.status() == status);
+        return linesInAllFiles.stream().filter(other -> other.status() == status);
     }
 
     /** Whether the provider or two operators have said that we keep the money, and the files show no second chargeback against that. */

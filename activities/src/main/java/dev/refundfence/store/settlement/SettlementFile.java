@@ -39,8 +39,8 @@ public record SettlementFile(
      * @param refundLines how many of its lines are about refunds
      * @param periodFrom the start of the time that it covers; null if it has no dates
      * @param periodUntil the end of that time; null with it
-     * @param overruled the warning that the operator overrode with {@code force}, at most 300 characters; null if there was none
-     * @param passedOver its rows that may give money back and were not read, by type, in at most 300 characters; null if none
+     * @param ignoredWarning the warning that the operator overrode with {@code force}, at most 300 characters; null if there was none
+     * @param skippedRows its rows that may give money back and were not read, by type, in at most 300 characters; null if none
      */
     public record Content(
             String provider,
@@ -51,6 +51,6 @@ public record SettlementFile(
             long refundLines,
             @Nullable Instant periodFrom,
             @Nullable Instant periodUntil,
-            @Nullable String overruled,
-            @Nullable String passedOver) {}
+            @Nullable String ignoredWarning,
+            @Nullable String skippedRows) {}
 }

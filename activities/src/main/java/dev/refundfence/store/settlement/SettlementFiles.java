@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class SettlementFiles {
 
     /** The most lines that one statement writes or reads. */
-    public static final int BATCH = 1_000;
+    public static final int CHUNK_SIZE = 1_000;
 
     // A file without progress for this long counts as interrupted. One chunk of lines takes a few seconds at most.
     private static final Duration STOPPED_AFTER = Duration.ofMinutes(1);
@@ -44,7 +44,7 @@ public final class SettlementFiles {
     }
 
     /** Records the start of an upload, and returns the file with the progress of any earlier upload. */
-    public SettlementFile begin(Content content, String operator) {
+    public SettlementFile beginUpload(Content content, String operator) {
         Condition same = hasContent(content.provider(), content.account(), content.sha256());
         return transactions.write(sql -> {
             // Two statements, because for ON DUPLICATE KEY UPDATE MariaDB demands the right to update every inserted
@@ -78,7 +78,7 @@ public final class SettlementFiles {
                             OperatorActions.Kind.IMPORT_SETTLEMENT,
                             null,
                             content.provider() + ", " + content.name(),
-                            content.overruled() == null ? null : "taken although " + content.overruled()));
+                            content.ignoredWarning() == null ? null : "taken although " + content.ignoredWarning()));
         }
     }
 
@@ -98,23 +98,23 @@ public final class SettlementFiles {
     }
 
     /** A stored file whose comparison has stopped, as after a crash; null if there is none. */
-    public @Nullable SettlementFile leftUncompared() {
+    public @Nullable SettlementFile findInterruptedComparison() {
         return first(DSL.and(
                 SETTLEMENT_FILES.STORED_AT.isNotNull(),
                 SETTLEMENT_FILES.COMPARED_AT.isNull(),
-                SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.in(STOPPED_AFTER.negated()))));
+                SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.nowPlus(STOPPED_AFTER.negated()))));
     }
 
-    /** Whether our records of this account have one of the lines' refunds or payments. At most {@link #BATCH} lines. */
+    /** Whether our records of this account have one of the lines' refunds or payments. At most {@link #CHUNK_SIZE} lines. */
     public boolean knowsAny(String provider, String account, List<SettlementLine> lines) {
         return transactions.read(sql -> {
-            Books books = new Books(sql, provider, account);
-            return !books.of(lines).isEmpty() || books.hasAPayment(lines);
+            RecordMatcher books = new RecordMatcher(sql, provider, account);
+            return !books.findRefunds(lines).isEmpty() || books.hasRegisteredPayment(lines);
         });
     }
 
-    /** Stores 1 to {@link #BATCH} lines. {@code before}: how many refund lines of the file precede them. */
-    public void add(long fileId, long before, List<SettlementLine> lines) {
+    /** Stores 1 to {@link #CHUNK_SIZE} lines. {@code before}: how many refund lines of the file precede them. */
+    public void addLines(long fileId, long before, List<SettlementLine> lines) {
         List<@Nullable Object> values = new ArrayList<>();
         for (SettlementLine line : lines) {
             Collections.addAll(
@@ -124,12 +124,12 @@ public final class SettlementFiles {
                     line.providerRefundId(),
                     line.providerKey(),
                     String.join(" ", line.providerPaymentIds()),
-                    line.entry(),
+                    line.bookingId(),
                     line.status().word(),
                     line.amount().minor(),
                     line.amount().currency(),
                     line.mayBeConverted(),
-                    line.at());
+                    line.bookedAt());
         }
         String text = "INSERT IGNORE INTO settlement_lines (file_id, line, provider_refund_id, provider_key,"
                 + " provider_payment_ids, entry, status, amount_minor, currency, may_be_converted, at) VALUES "
@@ -167,13 +167,13 @@ public final class SettlementFiles {
      */
     public void compare(SettlementFile file) {
         Content account = file.content();
-        new Comparison(transactions, file).forEachBatch((batch, linesDone) -> {
+        new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
             for (ComparedRefund refund : batch.refunds()) {
                 refund.evidence().forEach(line -> inbox.store(account.provider(), account.account(), line));
             }
             for (ComparedDispute dispute : batch.disputes()) {
                 for (SettlementLine line : dispute.evidence()) {
-                    disputes.storeChargeback(account.provider(), account.account(), line.reported());
+                    disputes.storeChargeback(account.provider(), account.account(), line.toReportedRefund());
                 }
             }
             transactions.write(sql -> recordProgress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
@@ -195,7 +195,7 @@ public final class SettlementFiles {
     }
 
     /** Selects the completely stored files of this account. */
-    static Condition counts(Content account) {
+    static Condition isStoredFileOf(Content account) {
         return SETTLEMENT_FILES
                 .PROVIDER
                 .eq(account.provider())

@@ -55,21 +55,21 @@ public final class Statements {
      * @param since leaves out what is older, in the file and in our records; null for the file's own period, extended back over the
      *     account's earlier files
      */
-    public Statement of(SettlementFile file, Duration delay, @Nullable Instant since) {
+    public Statement build(SettlementFile file, Duration delay, @Nullable Instant since) {
         Instant now = transactions.read(DatabaseClock::read);
-        Tally tally = new Tally();
-        new Comparison(transactions, file).forEachBatch((batch, linesDone) -> {
+        StatementBuilder tally = new StatementBuilder();
+        new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
             List<Difference> found = new ArrayList<>();
             for (ComparedRefund refund : batch.refunds()) {
-                if (isBefore(refund.here(), since)) {
-                    tally.leaveOut();
+                if (isBefore(refund.linesInFile(), since)) {
+                    tally.addBeforeSince();
                 } else {
                     tally.add(refund);
                     difference(refund).forEach(found::add);
                 }
             }
             batch.disputes().stream()
-                    .filter(dispute -> !isBefore(dispute.here(), since))
+                    .filter(dispute -> !isBefore(dispute.linesInFile(), since))
                     .flatMap(Statements::difference)
                     .forEach(found::add);
             withExplanations(file.content(), found).forEach(tally::add);
@@ -87,28 +87,28 @@ public final class Statements {
         };
         AbsentRefunds absent = absent(file);
         Instant until = periodUntil(file, now);
-        absent.forEachBatch(from, until, add);
+        absent.forEachChunk(from, until, add);
         add.accept(absent.returns(from, until));
         if (file.content().periodUntil() != null) {
-            absent.forEachBatch(
+            absent.forEachChunk(
                     until.plus(1, ChronoUnit.MICROS), until.plus(delay), later -> tally.addAfterLastRow(later.size()));
         }
-        return tally.statement(file, now, from, until);
+        return tally.build(file, now, from, until);
     }
 
     private static boolean isBefore(List<SettlementLine> lines, @Nullable Instant since) {
         return since != null
                 && lines.stream()
-                        .allMatch(line -> line.at() != null && line.at().isBefore(since));
+                        .allMatch(line -> line.bookedAt() != null && line.bookedAt().isBefore(since));
     }
 
-    private static void add(Tally tally, Absent refund, Instant periodFrom) {
-        if (!refund.since().isBefore(periodFrom)) {
+    private static void add(StatementBuilder tally, Absent refund, Instant periodFrom) {
+        if (!refund.bookedAt().isBefore(periodFrom)) {
             tally.add(
-                    refund.isReturn() ? Tally.Column.CAME_BACK_IN_BOOKS : Tally.Column.REFUNDED_IN_BOOKS,
-                    refund.books().amount());
+                    refund.isReturn() ? StatementBuilder.Column.CAME_BACK_IN_BOOKS : StatementBuilder.Column.REFUNDED_IN_BOOKS,
+                    refund.inBooks().amount());
         } else if (!refund.isReturn()) {
-            tally.add(Tally.Column.CARRIED_OVER, refund.books().amount());
+            tally.add(StatementBuilder.Column.CARRIED_OVER, refund.inBooks().amount());
         }
     }
 
@@ -129,11 +129,11 @@ public final class Statements {
         Content account = file.content();
         return transactions.write(sql -> {
             Instant dueBefore = DatabaseClock.read(sql).minus(delay);
-            Comparison.Compared inFile = new Comparison(transactions, file).of(sql, List.of(providerRefundId));
+            FileComparison.Chunk inFile = new FileComparison(transactions, file).compare(sql, List.of(providerRefundId));
             Optional<Difference> seen = Stream.of(
                             inFile.refunds().stream().flatMap(Statements::difference),
                             inFile.disputes().stream().flatMap(Statements::difference),
-                            absent(file).of(sql, providerRefundId).stream()
+                            absent(file).ofRefund(sql, providerRefundId).stream()
                                     .map(refund -> difference(refund, dueBefore)))
                     .flatMap(differences -> differences)
                     .filter(difference ->
@@ -198,7 +198,7 @@ public final class Statements {
         Instant firstFile = transactions.read(
                 sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.BROUGHT_AT)))
                         .from(SETTLEMENT_FILES)
-                        .where(SettlementFiles.counts(file.content()))
+                        .where(SettlementFiles.isStoredFileOf(file.content()))
                         .fetchSingle()
                         .value1());
         return Collections.max(List.of(periodStart.minus(CARRY_OVER_PERIOD), Collections.min(List.of(periodStart, firstFile))));
@@ -206,17 +206,17 @@ public final class Statements {
 
     private static Stream<Difference> difference(ComparedRefund refund) {
         DifferenceKind kind = refund.difference();
-        Books.Refund books = refund.books();
-        InBooks inBooks = books == null ? null : books.shown();
+        RecordMatcher.Refund books = refund.recorded();
+        InBooks inBooks = books == null ? null : books.inBooks();
         return kind == null
                 ? Stream.empty()
-                : Stream.of(difference(kind, refund.isOpen(), refund.shown(), refund.everywhere(), inBooks));
+                : Stream.of(difference(kind, refund.isOpen(), refund.lineToShow(), refund.linesInAllFiles(), inBooks));
     }
 
     private static Stream<Difference> difference(ComparedDispute dispute) {
         return Stream.ofNullable(dispute.difference())
                 .map(kind ->
-                        difference(kind, true, dispute.here().getFirst(), dispute.everywhere(), dispute.inBooks()));
+                        difference(kind, true, dispute.linesInFile().getFirst(), dispute.linesInAllFiles(), dispute.inBooks()));
     }
 
     /** The digest covers the lines of all files, so an explanation of this difference holds in every file's statement. */
@@ -227,7 +227,7 @@ public final class Statements {
             List<SettlementLine> everywhere,
             @Nullable InBooks inBooks) {
         List<String> facts = everywhere.stream()
-                .map(line -> line.status() + " " + line.amount() + " " + line.entry() + " " + line.providerPaymentIds())
+                .map(line -> line.status() + " " + line.amount() + " " + line.bookingId() + " " + line.providerPaymentIds())
                 .distinct()
                 .sorted()
                 .toList();
@@ -245,18 +245,18 @@ public final class Statements {
     }
 
     private static Difference difference(Absent refund, Instant dueBefore) {
-        boolean isDue = !refund.since().isAfter(dueBefore);
+        boolean isDue = !refund.bookedAt().isAfter(dueBefore);
         DifferenceKind kind = isDue ? DifferenceKind.MISSING : DifferenceKind.NOT_YET;
         return new Difference(
                 kind.word(),
                 isDue,
                 refund.providerRefundId(),
-                digest(kind, refund.isReturn() + " " + refund.books().amount()),
+                digest(kind, refund.isReturn() + " " + refund.inBooks().amount()),
                 refund.isReturn(),
                 null,
                 null,
                 null,
-                refund.books(),
+                refund.inBooks(),
                 null);
     }
 

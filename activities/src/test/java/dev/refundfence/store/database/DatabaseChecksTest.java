@@ -111,7 +111,7 @@ class DatabaseChecksTest {
     void read_only_server_is_refused() {
         String readOnly = DatabaseChecks.SESSION_SETTINGS.replace("@@read_only", "TRUE");
 
-        assertThat(DatabaseChecks.sessionFaults(store.transactions.read(sql -> sql.fetchSingle(readOnly))))
+        assertThat(DatabaseChecks.sessionErrors(store.transactions.read(sql -> sql.fetchSingle(readOnly))))
                 .singleElement()
                 .asString()
                 .contains("read-only");

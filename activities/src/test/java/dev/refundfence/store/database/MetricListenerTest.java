@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.database.MetricEvent.AdmissionRanOut;
+import dev.refundfence.store.database.MetricEvent.AdmissionExpired;
 import dev.refundfence.store.database.MetricEvent.TakenOver;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ class MetricListenerTest {
             Transactions.reportAfterCommit(sql, new TakenOver());
             return "done";
         });
-        transactions.report(new AdmissionRanOut());
+        transactions.report(new AdmissionExpired());
 
         assertThat(answer).isEqualTo("done");
     }

@@ -264,7 +264,7 @@ class TransactionTest {
             String payment = store.payment();
             int matched = transactions.write(sql -> reserve(sql, payment, 0));
             assertThat(matched).isEqualTo(1);
-            assertThat(DatabaseChecks.sessionFaults(
+            assertThat(DatabaseChecks.sessionErrors(
                             transactions.read(sql -> sql.fetchSingle(DatabaseChecks.SESSION_SETTINGS))))
                     .isEmpty();
         }

@@ -3,7 +3,7 @@ package dev.refundfence.store.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -52,9 +52,9 @@ class OutcomeColumnsTest {
 
     @Test
     void half_of_a_surrogate_pair_is_never_stored() {
-        assertThat(Bounded.text("ab\uD83D\uDE00", 3)).isEqualTo("ab");
-        assertThat(Bounded.text("ab\uD83D\uDE00", 4)).isEqualTo("ab\uD83D\uDE00");
-        assertThat(Bounded.orNull(null, 3)).isNull();
+        assertThat(Truncate.text("ab\uD83D\uDE00", 3)).isEqualTo("ab");
+        assertThat(Truncate.text("ab\uD83D\uDE00", 4)).isEqualTo("ab\uD83D\uDE00");
+        assertThat(Truncate.textOrNull(null, 3)).isNull();
     }
 
     @Test

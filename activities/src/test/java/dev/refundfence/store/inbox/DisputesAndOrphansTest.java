@@ -59,9 +59,9 @@ class DisputesAndOrphansTest {
                     store.paymentIntake.register(new Payment(
                             StoreFixture.SHOP,
                             id,
-                            new Payment.At(LEDGER.provider(), LEDGER.account(), id),
+                            new Payment.ProviderRef(LEDGER.provider(), LEDGER.account(), id),
                             new Money(100, "EUR")));
-                case "caller" -> store.disputes.mark(StoreFixture.SHOP, id, true);
+                case "caller" -> store.disputes.setDisputed(StoreFixture.SHOP, id, true);
                 default ->
                     events.store(
                             LEDGER,
@@ -97,7 +97,7 @@ class DisputesAndOrphansTest {
     private long orphan(String refund, String status) {
         ProviderEvent event = new ProviderEvent(
                 refund + status,
-                new ProviderEvent.About(null, refund),
+                new ProviderEvent.RefundRef(null, refund),
                 order -> new ProviderOutcome.Unknown(status),
                 new Reply(status, null, "{}"));
         return ((InboxAnswer.Unmatched) events.store(LEDGER, event)).observationId();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderEvent.About;
+import dev.refundfence.provider.ProviderEvent.RefundRef;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
@@ -66,14 +66,14 @@ class EvidenceInboxTest {
         Observation told = evidence(fence).observations().getFirst();
         assertThat(told.kind()).isEqualTo("event");
         assertThat(told.outcome()).isEqualTo(StoreFixture.succeeded(fence));
-        assertThat(told.verified()).isFalse();
+        assertThat(told.isProof()).isFalse();
     }
 
     @Test
     void event_that_is_proof_by_contract_is_verified() {
         Fence fence = store.sending();
         stored(PROVING, succeeded("proof-" + fence.jobId(), fence));
-        assertThat(evidence(fence).observations().getFirst().verified()).isTrue();
+        assertThat(evidence(fence).observations().getFirst().isProof()).isTrue();
     }
 
     @Test
@@ -94,7 +94,7 @@ class EvidenceInboxTest {
         Fence fence = store.sending();
         ProviderEvent event = succeeded("twice-" + fence.jobId(), fence);
         stored(HINTING, event);
-        assertThat(events().store(HINTING, event)).isEqualTo(new InboxAnswer.SeenBefore());
+        assertThat(events().store(HINTING, event)).isEqualTo(new InboxAnswer.Duplicate());
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(1);
         assertThat(store.rows.count(UNREAD_EVIDENCE, fence.jobId())).isEqualTo(1);
     }
@@ -153,7 +153,7 @@ class EvidenceInboxTest {
         ExpectedVersion closed = store.closedAsSucceeded();
         ProviderEvent event = new ProviderEvent(
                 "id-" + closed.jobId(),
-                new About(null, "pr-" + closed.jobId()),
+                new RefundRef(null, "pr-" + closed.jobId()),
                 order -> new Succeeded("pr-" + closed.jobId()),
                 new Reply("OK", null, "{}"));
         stored(HINTING, event);
@@ -200,7 +200,7 @@ class EvidenceInboxTest {
         String longId = "x".repeat(5_000) + fence.jobId();
         stored(HINTING, succeeded(longId + "a", fence));
         stored(HINTING, succeeded(longId + "b", fence));
-        assertThat(events().store(HINTING, succeeded(longId + "a", fence))).isEqualTo(new InboxAnswer.SeenBefore());
+        assertThat(events().store(HINTING, succeeded(longId + "a", fence))).isEqualTo(new InboxAnswer.Duplicate());
         assertThat(store.rows.count(PROVIDER_OBSERVATIONS, fence.jobId())).isEqualTo(2);
     }
 
@@ -236,7 +236,7 @@ class EvidenceInboxTest {
     }
 
     private static ProviderEvent event(String id, String providerKey, Function<CallOrder, ProviderOutcome> meaning) {
-        return new ProviderEvent(id, new About(providerKey, null), meaning, new Reply("OK", null, "{}"));
+        return new ProviderEvent(id, new RefundRef(providerKey, null), meaning, new Reply("OK", null, "{}"));
     }
 
     private static String key(Fence fence) {

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ProviderEvent.About;
+import dev.refundfence.provider.ProviderEvent.RefundRef;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
@@ -63,7 +63,7 @@ class OrphanMatcherTest {
         assertThat(new Reviews(store.transactions).orphans(0, 10).items()).isEmpty();
         assertThat(store.rows.history(fence.jobId()).observations())
                 .singleElement()
-                .satisfies(hint -> assertThat(hint.verified()).isFalse());
+                .satisfies(hint -> assertThat(hint.isProof()).isFalse());
     }
 
     @Test
@@ -142,7 +142,7 @@ class OrphanMatcherTest {
     private long told(Origin teller, @Nullable String key, String id) {
         ProviderEvent event = new ProviderEvent(
                 UUID.randomUUID().toString(),
-                new About(key, id),
+                new RefundRef(key, id),
                 order -> new Succeeded(id),
                 new Reply("OK", null, "{}"));
         return ((Unmatched) new EvidenceInbox(store.transactions).store(teller, event)).observationId();
@@ -152,6 +152,6 @@ class OrphanMatcherTest {
         store.write(
                 fence,
                 new Decision.Reschedule(
-                        NextAction.RECONCILE, Duration.ofHours(1), new Why("pending", "pr-" + fence.jobId())));
+                        NextAction.RECONCILE, Duration.ofHours(1), new Explanation("pending", "pr-" + fence.jobId())));
     }
 }

@@ -20,7 +20,7 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
@@ -57,7 +57,7 @@ class CancellationsTest {
 
     /** Gives the claim back: nothing was sent, so it is to be sent in a minute. */
     private static void unsent(Fence fence) {
-        Why why = Why.because("connection refused");
+        Explanation why = Explanation.because("connection refused");
         store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ofMinutes(1), why));
     }
 
@@ -111,7 +111,7 @@ class CancellationsTest {
     @Test
     void cancel_of_an_unsent_refund_in_review_waits_for_the_operator() {
         Fence fence = store.held();
-        store.write(fence, new Decision.Review(ReviewReason.PAYMENT_DISPUTED, Why.because("disputed")));
+        store.write(fence, new Decision.ManualReview(ReviewReason.PAYMENT_DISPUTED, Explanation.because("disputed")));
         assertThat(cancel(fence.jobId())).isEqualTo(new InProgress(Duration.ofSeconds(30)));
     }
 

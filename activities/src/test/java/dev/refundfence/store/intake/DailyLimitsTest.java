@@ -7,7 +7,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ class DailyLimitsTest {
                 .containsOnly("Accepted", "daily_limit_exceeded")
                 .filteredOn("Accepted"::equals)
                 .hasSize(4);
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
     }
 
     @Test

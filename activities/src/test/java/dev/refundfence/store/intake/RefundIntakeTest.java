@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.AcceptAnswer.Accepted;
 import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
@@ -53,7 +53,7 @@ class RefundIntakeTest {
         assertThat(store.rows.causes(job)).containsExactly("accepted");
         assertThat(store.rows.events(job)).containsExactly("refund.accepted");
         assertThat(store.rows.job(job).getProviderKey())
-                .isEqualTo(ProviderKey.of(request.key(), 32).value());
+                .isEqualTo(ProviderKey.derive(request.key(), 32).value());
     }
 
     @Test
@@ -136,7 +136,7 @@ class RefundIntakeTest {
 
     @Test
     void part_of_a_payment_is_refused_where_the_provider_promises_no_partial_refunds() {
-        Terms wholeOnly = new Terms(false, false, Map.of());
+        Capabilities wholeOnly = new Capabilities(false, false, Map.of());
         RefundIntake strict =
                 StoreFixture.intake(store.transactions, provider -> StoreFixture.CONTRACT.with(wholeOnly));
         String payment = store.payment(10_000, "EUR");

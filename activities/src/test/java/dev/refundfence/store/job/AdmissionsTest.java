@@ -15,7 +15,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
@@ -100,7 +100,7 @@ class AdmissionsTest {
         limit(ONE_IN_100_SECONDS);
         Fence fence = store.claimed(accept("shop", "single", 4, false).getLast());
         store.begin(fence, NextAction.SEND);
-        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Why.because("not found")));
+        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("not found")));
 
         assertThat(admitOneByOne(2)).contains("single-3");
     }
@@ -158,8 +158,8 @@ class AdmissionsTest {
         }
         store.accepted(payment);
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL " + minutesWaited + " MINUTE");
-        ProviderContract contract = CONTRACT.with(new ProviderContract.Terms(false, true, Map.of(), readsPayment))
-                .with(new LookupPromise(List.of(Way.LIST_BY_PAYMENT), Duration.ZERO, 2, Duration.ofSeconds(30), 3));
+        ProviderContract contract = CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), readsPayment))
+                .with(new LookupPromise(List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 2, Duration.ofSeconds(30), 3));
 
         List<Admissions.Work> work =
                 instance(new Admissions.Account(LEDGER, ACCOUNT, contract)).admitDueWork();
@@ -173,10 +173,10 @@ class AdmissionsTest {
         Admissions both = instance(
                 new Admissions.Account(LEDGER, ACCOUNT, CONTRACT), new Admissions.Account("broken", ACCOUNT, CONTRACT));
         store.asOwner("ALTER TABLE provider_rate_limits ADD CONSTRAINT ck_broken"
-                + " CHECK (provider <> 'broken' OR paid_until < '2000-01-01')");
+                + " CHECK (provider <> 'broken' OR permits_used_until < '2000-01-01')");
         try {
             assertThat(both.admitDueWork()).singleElement().matches(work -> ((Admissions.Refund) work).jobId() == job);
-            assertThat(balances.of("broken"))
+            assertThat(balances.balanceOf("broken"))
                     .as("the reserve that its round has failed to draw")
                     .isZero();
         } finally {
@@ -192,7 +192,7 @@ class AdmissionsTest {
         var lookUp = (Admissions.LookUp) admissions.admitDueWork().getFirst();
         timePasses();
 
-        admissions.lookedUp(lookUp, refused ? Duration.ofHours(1) : Duration.ZERO);
+        admissions.lookUpFinished(lookUp, refused ? Duration.ofHours(1) : Duration.ZERO);
 
         assertThat(admissions.admitDueWork()).hasSize(admittedNext);
     }
@@ -208,7 +208,7 @@ class AdmissionsTest {
         assertThat(first).hasSize(1);
         assertThat(admissions.admitDueWork()).isEmpty();
 
-        admissions.lookedUp((Admissions.LookUp) first.getFirst(), Duration.ZERO);
+        admissions.lookUpFinished((Admissions.LookUp) first.getFirst(), Duration.ZERO);
         store.rows.execute("UPDATE outflows SET next_look_up_at = NULL");
         timePasses();
         assertThat(admissions.admitDueWork())
@@ -248,12 +248,12 @@ class AdmissionsTest {
     @Test
     void an_admission_that_no_claim_uses_runs_out() {
         long job = store.accepted();
-        assertThat(admitted()).singleElement().matches(refund -> !refund.ranOut());
+        assertThat(admitted()).singleElement().matches(refund -> !refund.previousAdmissionExpired());
         assertThat(admitted()).isEmpty();
 
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "UTC_TIMESTAMP(6)");
 
-        assertThat(admitted()).singleElement().matches(Admissions.Refund::ranOut);
+        assertThat(admitted()).singleElement().matches(Admissions.Refund::previousAdmissionExpired);
     }
 
     @Test
@@ -365,7 +365,7 @@ class AdmissionsTest {
         limit(ONE_IN_100_SECONDS);
         accept("shop", "waiting", 2, false);
         admissions.admitDueWork();
-        balances.giveBack(new Permits(LEDGER, 1));
+        balances.returnPermits(new Permits(LEDGER, 1));
         intake.accept(StoreFixture.request(store.payment(), 1_500));
         assertThat(started).containsExactly(first);
     }
@@ -381,10 +381,10 @@ class AdmissionsTest {
         RefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
         intake.accept(request);
-        double held = balances.of(LEDGER);
+        double held = balances.balanceOf(LEDGER);
 
         assertThat(intake.accept(request)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
-        assertThat(balances.of(LEDGER)).isPositive().isEqualTo(held);
+        assertThat(balances.balanceOf(LEDGER)).isPositive().isEqualTo(held);
     }
 
     @Test
@@ -469,7 +469,7 @@ class AdmissionsTest {
     private List<Long> accept(String caller, String name, int count, boolean bulk) {
         Scope scope = new Scope(caller);
         store.paymentIntake.register(
-                new Payment(scope, name, new Payment.At(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
+                new Payment(scope, name, new Payment.ProviderRef(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
         return IntStream.range(0, count)
                 .mapToObj(n -> new RefundRequest(
                         new RefundKey(scope, new OperationKey(name + "-" + n)),
@@ -530,12 +530,12 @@ class AdmissionsTest {
 
     private void timePasses() {
         store.transactions.write(sql -> sql.update(PROVIDER_RATE_LIMITS)
-                .set(PROVIDER_RATE_LIMITS.PAID_UNTIL, DatabaseClock.in(Duration.ofDays(-1)))
+                .set(PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL, DatabaseClock.nowPlus(Duration.ofDays(-1)))
                 .execute());
     }
 
     private Instant paidUntil() {
-        return store.transactions.read(sql -> sql.fetchValue(PROVIDER_RATE_LIMITS.PAID_UNTIL));
+        return store.transactions.read(sql -> sql.fetchValue(PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL));
     }
 
     private static long secondsBetween(Instant from, Instant to) {

@@ -42,9 +42,9 @@ class CallResultTest {
     @Test
     void call_result_is_stored_once_as_a_proof_and_in_the_claims_record() {
         Fence fence = store.sending();
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
-                .isEqualTo(FencedCalls.Stored.SEEN_BEFORE);
+                .isEqualTo(FencedCalls.StoreOutcome.DUPLICATE);
         store.takenOver(fence);
         assertThat(store.rows.attempt(fence).getOutcome())
                 .as("once the claim has ended")
@@ -71,7 +71,7 @@ class CallResultTest {
         Fence zombie = store.sending();
         store.takenOver(zombie);
         RefundJobsRecord before = store.rows.job(zombie.jobId());
-        assertThat(store.answered(zombie, SEND, StoreFixture.succeeded(zombie))).isEqualTo(FencedCalls.Stored.LATE);
+        assertThat(store.answered(zombie, SEND, StoreFixture.succeeded(zombie))).isEqualTo(FencedCalls.StoreOutcome.LATE);
         assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
         assertThat(store.rows.unread(zombie.jobId())).hasSize(1);
     }
@@ -81,7 +81,7 @@ class CallResultTest {
         Fence other = store.sending();
         long restored = store.accepted();
         assertThat(store.calls.store(success(store.rows.key(restored), Rows.foreign(other))))
-                .isEqualTo(FencedCalls.Stored.LATE);
+                .isEqualTo(FencedCalls.StoreOutcome.LATE);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
         assertThat(store.rows.attempt(other).getOutcome()).isNull();
         assertThat(store.rows.job(restored).getNextAction()).isEqualTo("reconcile");
@@ -92,7 +92,7 @@ class CallResultTest {
     void call_result_of_a_refund_that_the_database_has_lost_is_given_to_no_other() {
         Fence other = store.sending();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
-        assertThat(store.calls.store(success(lost, Rows.foreign(other)))).isEqualTo(FencedCalls.Stored.NO_REFUND);
+        assertThat(store.calls.store(success(lost, Rows.foreign(other)))).isEqualTo(FencedCalls.StoreOutcome.REFUND_LOST);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
     }
 
@@ -101,7 +101,7 @@ class CallResultTest {
         Fence fence = store.sending();
         store.answered(Rows.foreign(fence), SEND, new NotSent("rate_limited"));
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.Stored.IN_TIME);
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
     }
 
     @Test

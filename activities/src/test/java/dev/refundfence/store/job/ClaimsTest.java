@@ -50,13 +50,13 @@ class ClaimsTest {
 
     @Test
     void claims_that_this_process_holds_are_counted_until_they_end() {
-        int before = store.claims.held();
+        int before = store.claims.countOpenClaims();
         Fence fence = store.held();
-        assertThat(store.claims.held()).isEqualTo(before + 1);
+        assertThat(store.claims.countOpenClaims()).isEqualTo(before + 1);
 
         store.writes.write(fence);
 
-        assertThat(store.claims.held()).isEqualTo(before);
+        assertThat(store.claims.countOpenClaims()).isEqualTo(before);
     }
 
     @Test
@@ -165,7 +165,7 @@ class ClaimsTest {
         var calls = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
 
-        assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), PaymentRead.NONE, 0, order -> "request"))
+        assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), PaymentRead.NOT_READ, 0, order -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
         return store.writes.write(claim.fence()).refund().state();
     }

@@ -9,7 +9,7 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import java.util.Collections;
@@ -56,7 +56,7 @@ class ClosedRefundTest {
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
         assertThat(store.rows.events(job)).endsWith("refund.succeeded", "refund.returned");
         assertThat(store.rows.causes(job)).endsWith("completed", "returned");
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
     }
 
     @Test

@@ -21,7 +21,7 @@ import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
@@ -119,9 +119,9 @@ class FencedCallsTest {
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
         Fence send = store.held();
         Fence lookUp = store.takenOver(store.held());
-        assertThat(other.begin(send, NextAction.SEND, PaymentRead.NONE, 0, order -> ""))
+        assertThat(other.begin(send, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> ""))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
-        assertThat(other.begin(lookUp, NextAction.RECONCILE, PaymentRead.NONE, 0, order -> ""))
+        assertThat(other.begin(lookUp, NextAction.RECONCILE, PaymentRead.NOT_READ, 0, order -> ""))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
     }
 
@@ -161,7 +161,7 @@ class FencedCallsTest {
     @Test
     void resend_is_the_first_request_to_the_byte() {
         Fence again = resending(new Unknown("timeout"));
-        Begun begun = (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NONE, 0, order -> "rendered anew");
+        Begun begun = (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "rendered anew");
         assertThat(begun.order().sentRequest()).startsWith("request of ");
     }
 
@@ -199,19 +199,19 @@ class FencedCallsTest {
     @CsvSource({"0, 6, ", "0, 13, STALLED", "6, 0, STALLED"})
     void claim_may_grow_older_by_one_request_while_its_payment_is_read(int before, int during, StopReason reason) {
         ProviderContract reading = StoreFixture.CONTRACT
-                .with(new ProviderContract.Terms(false, true, Map.of(), true))
-                .with(new ProviderContract.Wire(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
+                .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
+                .with(new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
         FencedCalls calls =
                 new FencedCalls(store.transactions, any -> reading, StoreFixture::account, CallLimits.BEGIN_WITHIN);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "request");
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request");
         if (answer instanceof BeginAnswer.ReadFirst) {
             store.rows.goesBy(fence.jobId(), during + " SECOND");
             Money plenty =
                     new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
-            var shown = new PaymentRead.Shown(plenty, null, false, PaymentRead.Refunds.EXPLAINED);
+            var shown = new PaymentRead.Described(plenty, null, false, PaymentRead.RefundCoverage.EXPLAINED);
             answer = calls.begin(fence, NextAction.SEND, shown, 0, order -> "request");
         }
 
@@ -222,12 +222,12 @@ class FencedCallsTest {
     void send_does_not_begin_unless_the_lease_also_covers_the_read() {
         Duration most = Duration.ofSeconds(9);
         ProviderContract slow = StoreFixture.CONTRACT
-                .with(new ProviderContract.Terms(false, true, Map.of(), true))
-                .with(new ProviderContract.Wire(most, most, 1));
+                .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
+                .with(new ProviderContract.HttpLimits(most, most, 1));
         FencedCalls calls =
                 new FencedCalls(store.transactions, any -> slow, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
 
-        assertThat(calls.begin(store.held(), NextAction.SEND, PaymentRead.NONE, 0, order -> "request"))
+        assertThat(calls.begin(store.held(), NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
     }
 
@@ -237,7 +237,7 @@ class FencedCallsTest {
                 store.transactions, StoreFixture::contract, StoreFixture::account, CallLimits.BEGIN_WITHIN);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), "6 SECOND");
-        assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "request"))
+        assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);
@@ -248,7 +248,7 @@ class FencedCallsTest {
     @Test
     void planned_resend_does_not_begin_over_the_old_holders_success() {
         Fence old = store.sending();
-        store.write(old, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("again")));
+        store.write(old, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
         Fence again = store.claimed(old.jobId());
         store.answered(old, NextAction.SEND, StoreFixture.succeeded(old));
         assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
@@ -275,7 +275,7 @@ class FencedCallsTest {
     private static Fence resending(ProviderOutcome first) {
         Fence fence = store.sending();
         store.endedWithoutReply(fence, first);
-        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Why.because("again")));
+        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("again")));
         return store.claimed(fence.jobId());
     }
 }

@@ -23,7 +23,7 @@ import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.BeginAnswer.Refused;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Rows;
@@ -173,7 +173,7 @@ class FencedWritesTest {
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.bookings(job)).isEqualTo(1);
-        assertThat(store.rows.attempt(fence).getEndedAs()).isEqualTo(Cause.COMPLETED.word());
+        assertThat(store.rows.attempt(fence).getEndedAs()).isEqualTo(TransitionCause.COMPLETED.word());
         assertThat(store.rows.job(job).getClosedAt()).isNotNull();
         assertThat(store.rows.events(job)).containsExactly("refund.accepted", "refund.succeeded");
     }
@@ -239,7 +239,7 @@ class FencedWritesTest {
     @Test
     void copy_that_was_refused_is_not_believed_over_one_that_began() {
         Fence fence = store.held();
-        assertThat(store.calls.begin(fence, SEND, PaymentRead.NONE, 0, order -> null))
+        assertThat(store.calls.begin(fence, SEND, PaymentRead.NOT_READ, 0, order -> null))
                 .isInstanceOf(Refused.class);
         store.begin(fence, SEND);
         RefundStatus refund = store.writes.write(fence).refund();

@@ -50,7 +50,7 @@ class GhostTest {
     @BeforeAll
     static void migrate() {
         store = StoreFixture.shared();
-        line = new MysqlLine(store.server.where());
+        line = new MysqlLine(store.server.hostAndPort());
     }
 
     @AfterAll

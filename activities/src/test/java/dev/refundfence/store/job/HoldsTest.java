@@ -17,7 +17,7 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Hold;
+import dev.refundfence.rules.HoldReason;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
@@ -49,7 +49,7 @@ class HoldsTest {
         report(OPEN);
 
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.NO_CALL);
-        assertThat(store.rows.job(job).getPendingReason()).isEqualTo(Hold.DISPUTED.text());
+        assertThat(store.rows.job(job).getPendingReason()).isEqualTo(HoldReason.DISPUTED.text());
         assertThat(store.claim(job).result()).isEqualTo(Result.HELD);
         assertThat(store.rows.attempts(job)).isEmpty();
 
@@ -67,7 +67,7 @@ class HoldsTest {
         store.claim(job);
 
         assertThat(store.rows.job(job).getDueAt()).isNull();
-        assertThat(holds.liftLeftOver(10)).isEmpty();
+        assertThat(holds.liftAfterFailover(10)).isEmpty();
         assertThat(new BacklogCounts(store.transactions).read().oldest()).containsEntry("ledger", 0L);
     }
 
@@ -83,10 +83,10 @@ class HoldsTest {
 
     @Test
     void the_callers_mark_sets_and_lifts_the_hold_at_once() {
-        store.disputes.mark(StoreFixture.SHOP, payment, true);
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("held_disputed");
 
-        store.disputes.mark(StoreFixture.SHOP, payment, false);
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
     }
 
@@ -112,7 +112,7 @@ class HoldsTest {
     void pause_only_delays_a_refund_whatever_words_the_operator_chose(StopReason words) {
         Fence fence = store.claimed(job);
         new ProviderControls(store.transactions)
-                .change(StoreFixture.LEDGER, ProviderControl.Change.PAUSE, new ProviderControl.By("ann", words.word()));
+                .change(StoreFixture.LEDGER, ProviderControl.Change.PAUSE, new ProviderControl.AuditInfo("ann", words.word()));
         store.begin(fence, NextAction.SEND);
 
         RefundStatus refund = store.writes.write(fence).refund();
@@ -126,7 +126,7 @@ class HoldsTest {
     void refund_with_an_open_send_is_not_held_and_not_failed() {
         Fence first = store.claimed(job);
         store.begin(first, NextAction.SEND);
-        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Why.because("resend")));
+        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("resend")));
 
         report(OPEN);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");

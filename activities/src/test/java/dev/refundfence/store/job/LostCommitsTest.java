@@ -20,10 +20,10 @@ import dev.refundfence.rules.BeginAnswer.Begun;
 import dev.refundfence.rules.BeginAnswer.Refused;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.store.AnswerWord;
-import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -49,17 +49,17 @@ class LostCommitsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final DatabaseWatch watch = new DatabaseWatch(
+    private final FailoverMonitor watch = new FailoverMonitor(
             store.transactions,
-            new InMemoryRegistry(),
-            new DatabaseWatch.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ZERO, false));
+            new InMemoryBindingStore(),
+            new FailoverMonitor.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ZERO, false));
 
     private FencedWrites writes = store.writes;
 
     private void failOver() {
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new By("ann", "the replica was behind"), true);
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
         // WebhookGapTest has the time before this.
         store.payment();
         store.acceptGaps();
@@ -67,7 +67,7 @@ class LostCommitsTest {
 
     /** Moves the loss and these refunds into the past. */
     private void passes(String time, long... jobs) {
-        store.rows.execute(Stream.of("lost_from", "lost_until", "old_before", "doubt_until")
+        store.rows.execute(Stream.of("lost_from", "lost_until", "cancels_lost_until", "doubt_until")
                 .map(column -> column + " = " + column + " - INTERVAL " + time)
                 .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
         for (long job : jobs) {
@@ -175,12 +175,12 @@ class LostCommitsTest {
         confirmAbsence(job);
         store.asOwner("UPDATE refund_jobs SET created_at = UTC_TIMESTAMP(6)");
         ProviderContract listing = StoreFixture.CONTRACT.with(new ProviderContract.LookupPromise(
-                List.of(ProviderContract.Way.LIST_BY_PAYMENT), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3));
+                List.of(ProviderContract.LookupWay.LIST_BY_PAYMENT), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3));
         var calls =
                 new FencedCalls(store.transactions, any -> listing, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         store.rows.isDue(job);
 
-        assertThat(calls.begin(store.claimed(job), SEND, PaymentRead.NONE, 0, order -> "request"))
+        assertThat(calls.begin(store.claimed(job), SEND, PaymentRead.NOT_READ, 0, order -> "request"))
                 .isInstanceOf(BeginAnswer.ReadFirst.class);
     }
 
@@ -264,7 +264,7 @@ class LostCommitsTest {
     void refund_that_waited_for_days_before_the_loss_has_a_whole_day_for_its_look_ups() {
         long job = store.accepted();
         store.write(
-                store.claimed(job), new Decision.Reschedule(SEND, Duration.ZERO, Decision.Why.because("not captured")));
+                store.claimed(job), new Decision.Reschedule(SEND, Duration.ZERO, Decision.Explanation.because("not captured")));
         passes("3 DAY", job);
         failOver();
         tryToSend(job);
@@ -398,7 +398,7 @@ class LostCommitsTest {
         assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.HELD);
         failOver();
 
-        assertThat(new Holds(store.transactions).liftLeftOver(10)).containsExactly(job);
+        assertThat(new Holds(store.transactions).liftAfterFailover(10)).containsExactly(job);
 
         assertThat(tryToSend(job)).satisfies(LOOK_UP_FIRST);
     }
@@ -409,7 +409,7 @@ class LostCommitsTest {
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
         assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.LOOK_UP_FIRST);
-        watch.adopt(new By("ann", "the replica was behind"), true);
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
         assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.TOO_EARLY);
         passes("2 HOUR");
         assertThat(obstacle(job, Resolution.CONFIRM_NOTHING_MOVED)).isEqualTo(Obstacle.LOOK_UP_FIRST);
@@ -469,7 +469,7 @@ class LostCommitsTest {
         var calls = new FencedCalls(store.transactions, any -> blind, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         Fence fence = store.claimed(story.equals("accepted before") ? older : store.accepted());
 
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "request");
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request");
 
         assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
     }

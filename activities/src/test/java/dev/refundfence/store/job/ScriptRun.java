@@ -111,7 +111,7 @@ final class ScriptRun implements AutoCloseable {
         LookupPromise lookup = !contract.hasLookUp()
                 ? new LookupPromise(List.of(), byKey.visibilityDelay(), byKey.notFoundTimes(), byKey.notFoundSpan(), 3)
                 : byKey;
-        return new ProviderContract(key, lookup, patience, replays.wire(), replays.terms());
+        return new ProviderContract(key, lookup, patience, replays.httpLimits(), replays.capabilities());
     }
 
     @Override

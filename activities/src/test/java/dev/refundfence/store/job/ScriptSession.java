@@ -34,7 +34,7 @@ final class ScriptSession {
         resolutions = new Resolutions(
                 transactions,
                 provider -> contract,
-                query -> PaymentRead.NONE,
+                query -> PaymentRead.NOT_READ,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
         cancels = new Cancellations(transactions);

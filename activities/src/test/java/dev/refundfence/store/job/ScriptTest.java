@@ -17,7 +17,7 @@ import dev.refundfence.rules.Outflow.State;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.job.ScriptRun.Difference;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.review.Resolution;
 import java.util.Comparator;
 import java.util.List;
@@ -153,7 +153,7 @@ class ScriptTest {
                 }))
                 .toList());
         tally.conclude(seeds);
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
     }
 
     private static long[] seeds(long usuallyFrom, int usually) {

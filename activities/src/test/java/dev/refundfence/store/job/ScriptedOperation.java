@@ -18,7 +18,7 @@ import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
@@ -68,7 +68,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
 
     private String begin(Operation.Holder holder) {
         BeginAnswer answer = session.calls.begin(
-                fence(holder), kind(holder), PaymentRead.NONE, 0, order -> "request of " + order.providerKey());
+                fence(holder), kind(holder), PaymentRead.NOT_READ, 0, order -> "request of " + order.providerKey());
         return AnswerWord.of(answer);
     }
 
@@ -118,19 +118,19 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private Decision decision(WriteDecision resolve, LockedRefund locked) {
-        Why why = Why.because("as the script says");
+        Explanation why = Explanation.because("as the script says");
         boolean anew = locked.history().observations().stream().anyMatch(heard -> isAnew(heard.outcome()));
         return switch (resolve) {
             case COMPLETE -> new Decision.Complete(refundId(anew));
             case SEND_NEXT -> new Decision.Reschedule(NextAction.SEND, Duration.ZERO, why);
             case LOOK_UP_NEXT -> new Decision.Reschedule(NextAction.RECONCILE, Duration.ZERO, why);
             case FAIL -> new Decision.Fail("card_gone");
-            case REVIEW -> new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why);
+            case REVIEW -> new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, why);
         };
     }
 
     private String version() {
-        return session.resolutions.standing(new Subject.OfRefund(refund.key)).version();
+        return session.resolutions.reviewState(new Subject.OfRefund(refund.key)).version();
     }
 
     /** What needs two operators is checked at the proposal and again at the approval. */
@@ -140,17 +140,17 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 ? Proposal.Details.booking(refundId(resolving.anew()), null)
                 : Proposal.Details.NONE;
         // Unique text: identical text would be the same proposal, which the model does not represent.
-        Proposal.Grounds grounds = new Proposal.Grounds("seen", "line " + UUID.randomUUID() + " of the script");
+        Proposal.Justification grounds = new Proposal.Justification("seen", "line " + UUID.randomUUID() + " of the script");
         String seen = resolving.version() == null ? version() : refund.versions.get(resolving.version());
         ResolutionAnswer answer = session.resolutions.propose(
                 new Proposal(new Subject.OfRefund(refund.key), seen, resolution, details, grounds, "ann"),
-                Resolutions.Manner.SINGLY);
+                Resolutions.DecisionMode.SINGLE);
         if (answer instanceof ResolutionAnswer.AwaitingApproval waiting) {
             String effect = new Reviews(store.transactions)
                     .proposals(List.of(waiting.id()))
                     .getFirst()
                     .effect();
-            answer = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.Manner.SINGLY);
+            answer = session.resolutions.approve(waiting.id(), effect, "bob", Resolutions.DecisionMode.SINGLE);
         }
         if (!(answer instanceof ResolutionAnswer.Refused refused)) {
             return AnswerWord.of(answer);
@@ -179,7 +179,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                         session.contract.isFailureFinal()),
                 new ProviderEvent(
                         refund.id + "-" + event,
-                        new ProviderEvent.About(refund.providerKey, null),
+                        new ProviderEvent.RefundRef(refund.providerKey, null),
                         order -> outcome,
                         WORDS));
         refund.told(event, ((InboxAnswer.Matched) answer).observationId());

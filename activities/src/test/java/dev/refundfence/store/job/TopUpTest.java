@@ -18,7 +18,7 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
@@ -28,7 +28,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.LowBalances.LowBalance;
-import dev.refundfence.store.operations.DatabaseWatch;
+import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.review.Proposal.Details;
@@ -95,7 +95,7 @@ class TopUpTest {
 
     @Test
     void the_missing_sum_covers_more_refunds_than_a_gauge_counts() {
-        store.queueCopiesOf(store.accepted(), WaitingRefunds.MOST);
+        store.queueCopiesOf(store.accepted(), WaitingRefunds.MAX_PER_GROUP);
         store.asOwner("UPDATE refund_jobs SET waits_for = 'top_up'");
 
         assertThat(balances.list())
@@ -132,7 +132,7 @@ class TopUpTest {
         long job = waiting(failed("pr-1"));
         assertThat(store.resolutions.propose(
                         store.proposal(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE),
-                        Resolutions.Manner.IN_BULK))
+                        Resolutions.DecisionMode.BULK))
                 .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
 
         topUp();
@@ -149,7 +149,7 @@ class TopUpTest {
         call(job, SEND, new Unknown("timeout"));
         String second = key(job);
         store.evidenceArrived(job, failed("pr-1"), true);
-        call(job, RECONCILE, Unknown.NO_WAY);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         store.rows.goesBy(job, "1 MINUTE");
         call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
 
@@ -170,11 +170,11 @@ class TopUpTest {
 
         store.answered(stalled, SEND, new Pending("pr-1", "received"));
         String payment = "debit-" + store.rows.job(job).getPaymentId();
-        var refused = new ShownRefund(
+        var refused = new ParsedRefund(
                 "pr-1", first, payment, AMOUNT, ReportedRefund.Status.FAILED, "low", INSUFFICIENT_BALANCE);
-        new EvidenceInbox(store.transactions).store(WEBHOOKS, refused.event("again", "{}"));
+        new EvidenceInbox(store.transactions).store(WEBHOOKS, refused.toEvent("again", "{}"));
         store.rows.goesBy(job, "2 HOUR");
-        call(job, RECONCILE, Unknown.NO_WAY);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         store.rows.goesBy(job, "1 MINUTE");
         call(job, SEND, new ProviderOutcome.Succeeded("pr-2"));
 
@@ -194,7 +194,7 @@ class TopUpTest {
         new EvidenceInbox(store.transactions).store(StoreFixture.LEDGER, StoreFixture.ACCOUNT, line);
 
         Outflow paid = store.transactions.read(
-                sql -> Outflows.of(Outflows.findRefund(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, "pr-2")));
+                sql -> Outflows.toOutflow(Outflows.findRefund(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, "pr-2")));
         assertThat(paid.mayHaveComeBack()).isFalse();
     }
 
@@ -262,10 +262,10 @@ class TopUpTest {
         Fence stalled = stalledSend(job);
         Fence resend = store.claimed(job);
         begin(resend, SEND);
-        DatabaseWatch watch = store.watch();
+        FailoverMonitor watch = store.watch();
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new ProviderControls.ProviderControl.By("ann", "checked"), true);
+        watch.adopt(new ProviderControls.ProviderControl.AuditInfo("ann", "checked"), true);
 
         store.answered(resend, SEND, REPLAYED);
 
@@ -278,7 +278,7 @@ class TopUpTest {
         long job = waiting(failed("pr-1"));
         String first = key(job);
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-2"), false);
-        call(job, RECONCILE, Unknown.NO_WAY);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         release();
 
         store.claimed(job);
@@ -308,7 +308,7 @@ class TopUpTest {
         long job = waiting(new Pending("pr-1", "received"));
         List<ProviderOutcome> events = List.of(failed("pr-1"), new ProviderOutcome.Succeeded("pr-1"));
         (refusalFirst ? events : events.reversed()).forEach(event -> store.evidenceArrived(job, event, true));
-        call(job, RECONCILE, Unknown.NO_WAY);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         release();
 
         assertThat(begin(store.claimed(job), SEND))
@@ -324,7 +324,7 @@ class TopUpTest {
         call(job, SEND, new Declined("not_allowed", REFUSAL_UNCLEAR, false));
 
         store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
-        call(job, RECONCILE, Unknown.NO_WAY);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
 
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo("refusal_unclear");
         assertThat(balances.list()).isEmpty();
@@ -345,7 +345,7 @@ class TopUpTest {
         Fence stalled = store.claimed(job);
         begin(stalled, SEND);
         store.rows.leaseIsOver(job);
-        call(job, RECONCILE, Unknown.NO_WAY);
+        call(job, RECONCILE, Unknown.LOOKUP_UNSUPPORTED);
         store.rows.goesBy(job, "1 MINUTE");
         return stalled;
     }
@@ -359,12 +359,12 @@ class TopUpTest {
     }
 
     private BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NONE, 0, order -> "request of " + order.providerKey());
+        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, order -> "request of " + order.providerKey());
     }
 
     private void topUp() {
         new ProviderControls(store.transactions)
-                .reportTopUp(StoreFixture.LEDGER, new ProviderControls.ProviderControl.By("ann", "transfer 7"));
+                .reportTopUp(StoreFixture.LEDGER, new ProviderControls.ProviderControl.AuditInfo("ann", "transfer 7"));
     }
 
     private void release() {

@@ -16,12 +16,12 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.rules.RefundTransitions;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.intake.History;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.intake.DeclaredHistory;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Proposal.Details;
@@ -29,7 +29,7 @@ import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Standing;
+import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Subject;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +66,7 @@ class TransitionsTest {
     void every_row_of_the_table_is_taken_and_leaves_exactly_one_record(RefundTransitions.Row row) {
         long job = take(row);
         assertThat(store.rows.job(job).getState()).isEqualTo(row.to().word());
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
         if (row.event() != null) {
             assertThat(store.rows.events(job)).endsWith(row.event());
         }
@@ -116,11 +116,11 @@ class TransitionsTest {
         var payment = new Payment(
                 StoreFixture.SHOP,
                 "with-a-past",
-                new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-with-a-past"),
+                new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-with-a-past"),
                 new Money(5_000, "EUR"));
         var earlier = new EarlierRefund(1_500, null, null, "old-key");
         store.paymentIntake.register(
-                payment, new History(List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER)));
+                payment, new DeclaredHistory(List.of(earlier), StoreFixture.contract(StoreFixture.LEDGER)));
         return store.transactions.read(
                 sql -> Jobs.find(sql, new RefundKey(StoreFixture.SHOP, new OperationKey("old-key")))
                         .getId());
@@ -187,18 +187,18 @@ class TransitionsTest {
         store.decide(store.proposal(job, Resolution.LOOK_UP_AGAIN, Details.NONE));
         store.toReview(store.claimed(job));
         store.resolutions.propose(
-                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.Manner.SINGLY);
+                store.proposal(job, Resolution.PAID_ANOTHER_WAY, Details.NONE), Resolutions.DecisionMode.SINGLE);
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         store.writes.write(store.claimed(job));
         var payment =
                 new Subject.OfPayment(StoreFixture.SHOP, store.rows.job(job).getPaymentId());
-        Standing standing = store.resolutions.standing(payment);
+        ReviewState standing = store.resolutions.reviewState(payment);
         store.decide(new Proposal(
                 payment,
                 standing.version(),
                 Resolution.CONFIRM_OUTFLOW,
                 ProposalDetails.ofOutflow(standing.outflows().getFirst().id()),
-                new Proposal.Grounds("the bank statement", "seen there"),
+                new Proposal.Justification("the bank statement", "seen there"),
                 "ann"));
         return decided(store.returned(job), Resolution.PAID_ANOTHER_WAY, Details.NONE);
     }
@@ -245,7 +245,7 @@ class TransitionsTest {
 
     private static long rescheduled(Fence fence) {
         store.write(
-                fence, new Decision.Reschedule(NextAction.RECONCILE, Duration.ofSeconds(5), Why.because("pending")));
+                fence, new Decision.Reschedule(NextAction.RECONCILE, Duration.ofSeconds(5), Explanation.because("pending")));
         return fence.jobId();
     }
 
@@ -255,7 +255,7 @@ class TransitionsTest {
     }
 
     private static long reviewed(Fence fence) {
-        store.write(fence, new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, Why.because("nobody knows")));
+        store.write(fence, new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, Explanation.because("nobody knows")));
         return fence.jobId();
     }
 }

@@ -2,9 +2,9 @@ package dev.refundfence.store.operations;
 
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.HEARTBEATS;
-import static dev.refundfence.store.operations.DatabaseWatch.State.INTACT;
-import static dev.refundfence.store.operations.DatabaseWatch.State.QUESTIONED;
-import static dev.refundfence.store.operations.DatabaseWatch.State.UNADOPTED;
+import static dev.refundfence.store.operations.FailoverMonitor.State.INTACT;
+import static dev.refundfence.store.operations.FailoverMonitor.State.RESTORE_SUSPECTED;
+import static dev.refundfence.store.operations.FailoverMonitor.State.UNADOPTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,11 +12,11 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.AnswerWord;
-import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.Standstills.Cause;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,24 +32,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** An outage is not a loss. But a backup of both the database and Temporal agrees with itself, so a long gap raises one question. */
 @Tag("service")
 class HeartbeatGapTest {
-    private static final By ANN = new By("ann", "the office was closed");
+    private static final AuditInfo ANN = new AuditInfo("ann", "the office was closed");
     private static final Duration HOUR = Duration.ofHours(1);
     private static final String SERVER_START = "FROM_UNIXTIME(" + Witnesses.SERVER_START + ")";
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final InMemoryRegistry temporal = new InMemoryRegistry();
-    private final DatabaseWatch first = watch(store.transactions, HOUR);
+    private final InMemoryBindingStore temporal = new InMemoryBindingStore();
+    private final FailoverMonitor first = watch(store.transactions, HOUR);
 
-    private DatabaseWatch watch(Transactions process, Duration maxGap) {
-        return new DatabaseWatch(
+    private FailoverMonitor watch(Transactions process, Duration maxGap) {
+        return new FailoverMonitor(
                 process,
                 temporal,
-                new DatabaseWatch.Settings(Duration.ofMinutes(10), Duration.ofDays(30), maxGap, false));
+                new FailoverMonitor.Settings(Duration.ofMinutes(10), Duration.ofDays(30), maxGap, false));
     }
 
-    private DatabaseWatch newInstance() {
+    private FailoverMonitor newInstance() {
         return watch(new Transactions(store.pool), HOUR);
     }
 
@@ -63,14 +63,14 @@ class HeartbeatGapTest {
         temporal.isAway = true;
         for (int i = 0; i < 3; i++) {
             minutesPass(40);
-            assertThatThrownBy(first::check).isInstanceOf(Owner.UnavailableException.class);
+            assertThatThrownBy(first::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
         }
         temporal.isAway = false;
     }
 
     private Instant nightPasses() {
         minutesPass(540);
-        assertThat(first.check().state()).isEqualTo(QUESTIONED);
+        assertThat(first.check().state()).isEqualTo(RESTORE_SUSPECTED);
         return Objects.requireNonNull(first.restoreQuestion()).since();
     }
 
@@ -106,7 +106,7 @@ class HeartbeatGapTest {
         twoHoursPassWithoutTemporal();
         temporal.empty();
 
-        assertThat(first.check().state()).isEqualTo(QUESTIONED);
+        assertThat(first.check().state()).isEqualTo(RESTORE_SUSPECTED);
     }
 
     @Test
@@ -115,9 +115,9 @@ class HeartbeatGapTest {
         twoHoursPassWithoutTemporal();
         minutesPass(15);
         Instant stopped = lastHeartbeat();
-        DatabaseWatch next = newInstance();
+        FailoverMonitor next = newInstance();
 
-        assertThat(next.check().state()).isEqualTo(QUESTIONED);
+        assertThat(next.check().state()).isEqualTo(RESTORE_SUSPECTED);
 
         assertThat(Objects.requireNonNull(next.restoreQuestion()).since())
                 .isEqualTo(stopped.truncatedTo(ChronoUnit.SECONDS));
@@ -129,7 +129,7 @@ class HeartbeatGapTest {
     @ParameterizedTest
     @CsvSource({"works, INTACT", "is away, QUESTIONED", "takes no writes, QUESTIONED", "has recovered, INTACT"})
     void short_stop_of_all_instances_raises_the_question_only_during_an_outage_of_temporal(
-            String temporalAtTheStop, DatabaseWatch.State found) {
+            String temporalAtTheStop, FailoverMonitor.State found) {
         temporal.isAway = temporalAtTheStop.equals("is away");
         temporal.isReadOnly = !temporalAtTheStop.equals("works");
         store.accepted();
@@ -147,7 +147,7 @@ class HeartbeatGapTest {
 
     private void checkWhateverTemporalDoes() {
         if (temporal.isAway || temporal.isReadOnly) {
-            assertThatThrownBy(first::check).isInstanceOf(Owner.UnavailableException.class);
+            assertThatThrownBy(first::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
         } else {
             first.check();
         }
@@ -160,11 +160,11 @@ class HeartbeatGapTest {
         store.accepted();
         first.check();
         store.rows.execute("UPDATE heartbeats SET beat = " + beatOfSnapshot);
-        DatabaseWatch restarted = newInstance();
+        FailoverMonitor restarted = newInstance();
 
         assertThat(restarted.confirmNotRestored(since, ANN)).isFalse();
 
-        assertThat(restarted.obstacle()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
+        assertThat(restarted.whyCannotSend()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
     }
 
     @ParameterizedTest
@@ -176,8 +176,8 @@ class HeartbeatGapTest {
         "70, PT0S, INTACT"
     })
     void long_gap_or_step_of_the_clock_raises_the_question_even_after_an_orderly_stop(
-            int minutes, Duration allowed, DatabaseWatch.State found) {
-        first.leave();
+            int minutes, Duration allowed, FailoverMonitor.State found) {
+        first.onShutdown();
         minutesPass(minutes);
 
         assertThat(watch(new Transactions(store.pool), allowed).check().state()).isEqualTo(found);
@@ -200,7 +200,7 @@ class HeartbeatGapTest {
         Instant since = nightPasses();
         first.pauseIfUnadopted("adyen");
         first.pauseIfUnadopted("stripe");
-        assertThat(first.obstacle()).isEqualTo(Cause.RESTORE_QUESTION_OPEN);
+        assertThat(first.whyCannotSend()).isEqualTo(Cause.RESTORE_QUESTION_OPEN);
         assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
         assertThat(first.confirmNotRestored(since.minusSeconds(1), ANN))
                 .as("the answer to another question")
@@ -209,12 +209,12 @@ class HeartbeatGapTest {
         assertThat(newInstance().confirmNotRestored(since, ANN)).isTrue();
 
         assertThat(first.confirmNotRestored(since, ANN)).as("a second answer").isFalse();
-        assertThat(first.obstacle()).isNull();
+        assertThat(first.whyCannotSend()).isNull();
         assertThat(identity()).isEqualTo(before);
         assertThat(send()).isInstanceOf(BeginAnswer.Begun.class);
         var controls = new ProviderControls(store.transactions);
-        assertThat(controls.of("adyen").sendsPaused()).isFalse();
-        assertThat(controls.of("stripe").sendsPaused()).isFalse();
+        assertThat(controls.get("adyen").sendsPaused()).isFalse();
+        assertThat(controls.get("stripe").sendsPaused()).isFalse();
     }
 
     @Test
@@ -222,14 +222,14 @@ class HeartbeatGapTest {
         store.rows.execute("UPDATE heartbeats SET beat = beat - 1");
         minutesPass(540);
         temporal.isAway = true;
-        DatabaseWatch morning = newInstance();
-        assertThatThrownBy(morning::check).isInstanceOf(Owner.UnavailableException.class);
+        FailoverMonitor morning = newInstance();
+        assertThatThrownBy(morning::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
         Instant since = Objects.requireNonNull(morning.restoreQuestion()).since();
         temporal.isAway = false;
 
         assertThat(morning.confirmNotRestored(since, ANN)).isFalse();
 
-        assertThat(morning.obstacle()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
+        assertThat(morning.whyCannotSend()).isEqualTo(Cause.DATABASE_NOT_ADOPTED);
         assertThat(morning.restoreQuestion()).isNull();
     }
 
@@ -240,12 +240,12 @@ class HeartbeatGapTest {
         assertThatThrownBy(() -> first.adopt(ANN, false))
                 .hasMessageContainingAll("may lack some of the bank transfers", since.toString());
 
-        assertThat(first.adopt(ANN, true)).isEqualTo(QUESTIONED);
+        assertThat(first.adopt(ANN, true)).isEqualTo(RESTORE_SUSPECTED);
 
         assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.transactions.<Object>read(sql -> sql.fetchValue(
                         "SELECT COUNT(*) FROM database_identity WHERE lost_from < UTC_TIMESTAMP() - INTERVAL 8 HOUR"
-                                + " AND old_before > UTC_TIMESTAMP() AND silent_since IS NULL")))
+                                + " AND cancels_lost_until > UTC_TIMESTAMP() AND silent_since IS NULL")))
                 .isEqualTo(1L);
     }
 
@@ -259,8 +259,8 @@ class HeartbeatGapTest {
     @ParameterizedTest
     @CsvSource({"true, true, UNADOPTED", "true, false, INTACT", "false, true, INTACT"})
     void restarted_server_beside_an_empty_temporal_counts_as_a_loss(
-            boolean restarted, boolean emptied, DatabaseWatch.State found) {
-        first.leave();
+            boolean restarted, boolean emptied, FailoverMonitor.State found) {
+        first.onShutdown();
         if (restarted) {
             store.rows.execute("UPDATE heartbeats SET at = " + SERVER_START + " - INTERVAL 5 SECOND, checked_at = at");
         }
@@ -279,8 +279,8 @@ class HeartbeatGapTest {
         store.rows.execute("UPDATE heartbeats SET beat = beat - 1");
         minutesPass(30);
         temporal.isAway = true;
-        DatabaseWatch next = newInstance();
-        assertThatThrownBy(next::check).isInstanceOf(Owner.UnavailableException.class);
+        FailoverMonitor next = newInstance();
+        assertThatThrownBy(next::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
         temporal.isAway = false;
 
         assertThat(next.check().state()).isEqualTo(UNADOPTED);

@@ -9,7 +9,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import dev.refundfence.store.query.AuditLog;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("service")
 class ProviderControlsTest {
-    private static final By ADA = new By("ada", "the provider asked for it");
+    private static final AuditInfo ADA = new AuditInfo("ada", "the provider asked for it");
 
     static StoreFixture store;
 
@@ -49,7 +49,7 @@ class ProviderControlsTest {
 
     @Test
     void provider_without_controls_sends_as_configured() {
-        assertThat(switches.of("nobody-switched")).isEqualTo(ProviderControl.untouched("nobody-switched"));
+        assertThat(switches.get("nobody-switched")).isEqualTo(ProviderControl.untouched("nobody-switched"));
     }
 
     @Test
@@ -61,7 +61,7 @@ class ProviderControlsTest {
         assertThat(paused.changedBy()).isEqualTo("ada");
         assertThat(why(job)).isEqualTo("paused: the provider asked for it");
 
-        assertThat(switches.change(StoreFixture.LEDGER, Change.resume(paused.changedAt()), new By("bob", "it is back"))
+        assertThat(switches.change(StoreFixture.LEDGER, Change.resume(paused.changedAt()), new AuditInfo("bob", "it is back"))
                         .pauseReason())
                 .isNull();
         assertThat(store.claim(job).result()).isEqualTo(CLAIMED);
@@ -74,13 +74,13 @@ class ProviderControlsTest {
     @Test
     void resume_of_an_earlier_pause_or_of_none_changes_nothing() {
         ProviderControl seen = switches.change("ledger-six", PAUSE, ADA);
-        ProviderControl again = switches.change("ledger-six", PAUSE, new By("bob", "it pays twice"));
+        ProviderControl again = switches.change("ledger-six", PAUSE, new AuditInfo("bob", "it pays twice"));
 
         assertThat(switches.change("ledger-six", new Change(false, 5.0, seen.changedAt()), ADA))
                 .isNull();
         assertThat(switches.change("ledger-six", Change.resume(null), ADA)).isNull();
 
-        assertThat(switches.of("ledger-six")).isEqualTo(again);
+        assertThat(switches.get("ledger-six")).isEqualTo(again);
         assertThat(changes("ledger-six")).hasSize(2);
     }
 
@@ -121,7 +121,7 @@ class ProviderControlsTest {
     void rate_limit_and_pause_are_changed_independently() {
         switches.change("ledger-two", new Change(null, 12.5, null), ADA);
         ProviderControl both = switches.change("ledger-two", PAUSE, ADA);
-        assertThat(switches.change("ledger-two", new Change(null, 9.0, null), new By("bob", "less is enough")))
+        assertThat(switches.change("ledger-two", new Change(null, 9.0, null), new AuditInfo("bob", "less is enough")))
                 .as("who paused, and since when")
                 .extracting(ProviderControl::changedBy, ProviderControl::changedAt)
                 .containsExactly("ada", both.changedAt());
@@ -134,10 +134,10 @@ class ProviderControlsTest {
 
     @Test
     void our_own_pause_leaves_an_operators_reason_alone() {
-        assertThat(switches.pauseBecause("credentials_refused", "ledger-three")).isTrue();
-        assertThat(switches.pauseBecause("credentials_refused", "ledger-three")).isFalse();
+        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three")).isTrue();
+        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three")).isFalse();
         switches.change("ledger-three", PAUSE, ADA);
-        assertThat(switches.pauseBecause("credentials_refused", "ledger-three")).isFalse();
-        assertThat(switches.of("ledger-three").pauseReason()).isEqualTo("the provider asked for it");
+        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three")).isFalse();
+        assertThat(switches.get("ledger-three").pauseReason()).isEqualTo("the provider asked for it");
     }
 }

@@ -54,13 +54,13 @@ class OutboxTest {
     void event_waits_for_the_one_before_it_and_for_none_of_another_refund() {
         long one = store.closedAsSucceeded().jobId();
         long two = store.closedAsFailed().jobId();
-        List<OutgoingEvent> first = outbox.take(StoreFixture.SHOP, 10, HOLD);
+        List<OutgoingEvent> first = outbox.takeDue(StoreFixture.SHOP, 10, HOLD);
         assertThat(names(first)).containsExactly(one + " refund.accepted", two + " refund.accepted");
-        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
-        outbox.delivered(first.getLast().id());
-        assertThat(names(outbox.take(StoreFixture.SHOP, 10, HOLD))).containsExactly(two + " refund.failed");
-        outbox.delivered(first.getFirst().id());
-        assertThat(names(outbox.take(StoreFixture.SHOP, 10, HOLD))).containsExactly(one + " refund.succeeded");
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        outbox.markDelivered(first.getLast().id());
+        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 10, HOLD))).containsExactly(two + " refund.failed");
+        outbox.markDelivered(first.getFirst().id());
+        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 10, HOLD))).containsExactly(one + " refund.succeeded");
     }
 
     @Test
@@ -68,8 +68,8 @@ class OutboxTest {
         long job = store.accepted();
         OutgoingEvent accepted = taken();
         store.cancels.cancel(store.rows.key(job));
-        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
-        outbox.delivered(accepted.id());
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        outbox.markDelivered(accepted.id());
         assertThat(taken().type()).isEqualTo("refund.cancelled");
     }
 
@@ -81,15 +81,15 @@ class OutboxTest {
         store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR WHERE tries > 0");
         List<OutgoingEvent> taken = new ArrayList<>();
         try (Paused<List<OutgoingEvent>> putsOff =
-                Paused.at(PausePoint.BEFORE_COMMIT, () -> outbox.take(StoreFixture.SHOP, 10, HOLD))) {
+                Paused.at(PausePoint.BEFORE_COMMIT, () -> outbox.takeDue(StoreFixture.SHOP, 10, HOLD))) {
             CompletableFuture<Void> arrives =
-                    CompletableFuture.runAsync(() -> outbox.delivered(accepted.id()), Thread::startVirtualThread);
+                    CompletableFuture.runAsync(() -> outbox.markDelivered(accepted.id()), Thread::startVirtualThread);
             Blocked.untilWaiting(store, arrives);
             // The paused take reads one more page after its commit, where the event may be due already.
             taken.addAll(putsOff.goOn());
             arrives.join();
         }
-        taken.addAll(outbox.take(StoreFixture.SHOP, 10, HOLD));
+        taken.addAll(outbox.takeDue(StoreFixture.SHOP, 10, HOLD));
         assertThat(taken).extracting(OutgoingEvent::type).containsExactly("refund.succeeded");
     }
 
@@ -97,24 +97,24 @@ class OutboxTest {
     void take_reads_pages_until_it_finds_a_deliverable_event() {
         store.closedAsSucceeded();
         store.closedAsSucceeded();
-        outbox.take(StoreFixture.SHOP, 10, HOLD);
+        outbox.takeDue(StoreFixture.SHOP, 10, HOLD);
         long free = store.accepted();
         store.rows.execute(
                 "UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) - INTERVAL 1 HOUR WHERE tries = 0 AND job_id <> "
                         + free);
-        assertThat(names(outbox.take(StoreFixture.SHOP, 1, HOLD))).containsExactly(free + " refund.accepted");
+        assertThat(names(outbox.takeDue(StoreFixture.SHOP, 1, HOLD))).containsExactly(free + " refund.accepted");
     }
 
     @Test
     void event_of_a_dead_sender_is_due_again_after_the_hold() {
         store.accepted();
         OutgoingEvent first = taken();
-        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
         everythingIsDue();
         OutgoingEvent second = taken();
         assertThat(second.tries()).isEqualTo(2);
         assertThat(second.id()).isEqualTo(first.id());
-        assertThat(second.refund()).isEqualTo(first.refund());
+        assertThat(second.payload()).isEqualTo(first.payload());
     }
 
     @Test
@@ -123,12 +123,12 @@ class OutboxTest {
         OutgoingEvent late = taken();
         everythingIsDue();
         OutgoingEvent second = taken();
-        outbox.later(tryOf(late), "late", Duration.ZERO);
-        outbox.dead(tryOf(late), "late");
-        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
-        outbox.delivered(late.id());
-        outbox.later(tryOf(second), "late", Duration.ZERO);
-        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        outbox.retryLater(tryOf(late), "late", Duration.ZERO);
+        outbox.markDead(tryOf(late), "late");
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
+        outbox.markDelivered(late.id());
+        outbox.retryLater(tryOf(second), "late", Duration.ZERO);
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isEmpty();
         assertThat(row(late.id()).getDeliveredAt()).isNotNull();
     }
 
@@ -136,7 +136,7 @@ class OutboxTest {
     void dead_event_lets_the_later_ones_go_and_comes_first_again_when_it_is_sent_once_more() {
         store.closedAsSucceeded();
         OutgoingEvent accepted = taken();
-        outbox.dead(tryOf(accepted), "HTTP 500");
+        outbox.markDead(tryOf(accepted), "HTTP 500");
         OutgoingEvent succeeded = taken();
         assertThat(succeeded.type()).isEqualTo("refund.succeeded");
         UndeliveredEvents desk = new UndeliveredEvents(store.transactions);
@@ -166,12 +166,12 @@ class OutboxTest {
     @Test
     void events_are_pruned_by_age_whether_delivered_or_not() {
         store.closedAsSucceeded();
-        outbox.delivered(taken().id());
+        outbox.markDelivered(taken().id());
         store.rows.execute("UPDATE outbox_events SET created_at = created_at - INTERVAL 20 DAY");
         store.accepted();
         assertThat(outbox.prune(Duration.ofDays(21))).isZero();
         assertThat(outbox.prune(Duration.ofDays(19))).isEqualTo(2);
-        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).hasSize(1);
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).hasSize(1);
     }
 
     /** {@code dueIn}: of the events that stand before the new one, in seconds. */
@@ -184,7 +184,7 @@ class OutboxTest {
             Transactions session = new Transactions(one);
             Rows counters = new Rows(session);
             long before = counters.rowsRead();
-            assertThat(new Outbox(session).take(StoreFixture.SHOP, 20, HOLD)).isNotEmpty();
+            assertThat(new Outbox(session).takeDue(StoreFixture.SHOP, 20, HOLD)).isNotEmpty();
             assertThat(counters.rowsRead() - before).isLessThan(500);
         }
     }
@@ -193,8 +193,8 @@ class OutboxTest {
     void a_caller_gets_only_its_own_events() {
         store.accepted();
 
-        assertThat(outbox.take(new Scope("other"), 10, HOLD)).isEmpty();
-        assertThat(outbox.take(StoreFixture.SHOP, 10, HOLD)).isNotEmpty();
+        assertThat(outbox.takeDue(new Scope("other"), 10, HOLD)).isEmpty();
+        assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isNotEmpty();
     }
 
     /** Two events a refund, and the second never goes before the first. */
@@ -208,7 +208,7 @@ class OutboxTest {
     }
 
     private OutgoingEvent taken() {
-        List<OutgoingEvent> events = outbox.take(StoreFixture.SHOP, 10, HOLD);
+        List<OutgoingEvent> events = outbox.takeDue(StoreFixture.SHOP, 10, HOLD);
         assertThat(events).hasSize(1);
         return events.getFirst();
     }
@@ -228,7 +228,7 @@ class OutboxTest {
         store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) WHERE next_try_at IS NOT NULL");
     }
 
-    private static Outbox.Try tryOf(OutgoingEvent event) {
-        return new Outbox.Try(event.id(), event.tries());
+    private static Outbox.DeliveryTry tryOf(OutgoingEvent event) {
+        return new Outbox.DeliveryTry(event.id(), event.tries());
     }
 }

@@ -16,7 +16,7 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.Claims;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,7 +64,7 @@ class DisputesTest {
 
             assertThat(balance(id)).as("%s", steps).isEqualTo(expected);
         }
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
     }
 
     @ParameterizedTest
@@ -73,14 +73,14 @@ class DisputesTest {
         "lost:a:30:3 lost:a:70:2 register, AWAITED",
         "lost:a:30:2 lost:a:30:3 register, NOT_NEEDED"
     })
-    void two_amounts_of_one_loss_from_before_the_registration_need_a_read(String steps, PaymentBooks.Read read) {
+    void two_amounts_of_one_loss_from_before_the_registration_need_a_read(String steps, PaymentBooks.ReadState read) {
         String id = UUID.randomUUID().toString();
 
         Stream.of(steps.split(" ")).forEach(step -> take(id, step));
 
         PaymentBooks books = store.transactions.read(sql ->
                 LockedPayment.lockExisting(sql, StoreFixture.SHOP.value(), id).books());
-        assertThat(books.read()).isEqualTo(read);
+        assertThat(books.readState()).isEqualTo(read);
     }
 
     @Test
@@ -121,16 +121,16 @@ class DisputesTest {
     void the_callers_mark_and_the_providers_dispute_each_end_only_by_their_own_word() {
         take("pay", "register");
         take("pay", "open:a:30:1");
-        store.disputes.mark(StoreFixture.SHOP, "pay", true);
-        store.disputes.mark(StoreFixture.SHOP, "pay", false);
+        store.disputes.setDisputed(StoreFixture.SHOP, "pay", true);
+        store.disputes.setDisputed(StoreFixture.SHOP, "pay", false);
         store.disputes.reportLoss(StoreFixture.SHOP, "pay", "other", 10L, false);
         assertThat(balance("pay")).isEqualTo("90 disputed");
 
-        store.disputes.mark(StoreFixture.SHOP, "pay", true);
+        store.disputes.setDisputed(StoreFixture.SHOP, "pay", true);
         take("pay", "won:a:30:2");
         assertThat(balance("pay")).isEqualTo("90 disputed");
 
-        store.disputes.mark(StoreFixture.SHOP, "pay", false);
+        store.disputes.setDisputed(StoreFixture.SHOP, "pay", false);
         assertThat(balance("pay")).isEqualTo("90 free");
     }
 
@@ -139,7 +139,7 @@ class DisputesTest {
         take("pay", "register");
         take("pay", "lost:a:30:2");
 
-        store.disputes.mark(StoreFixture.SHOP, "pay", false);
+        store.disputes.setDisputed(StoreFixture.SHOP, "pay", false);
 
         assertThat(balance("pay")).isEqualTo("70 free");
     }
@@ -211,7 +211,7 @@ class DisputesTest {
     }
 
     private Object take(Transactions transactions, String id, String step) {
-        Payment.At at = new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, id);
+        Payment.ProviderRef at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, id);
         if (step.equals("register")) {
             return store.paymentIntake.register(new Payment(StoreFixture.SHOP, id, at, new Money(100, "EUR")));
         }

@@ -25,7 +25,7 @@ class OutsideRefundOfAccountTest {
     void it_still_counts_after_operators_have_booked_a_refund_of_ours_as_it() {
         long job = store.accepted();
         var origin =
-                new Origin(StoreFixture.LEDGER, StoreFixture.ACCOUNT, Outflow.Source.TOTAL, Origin.Grade.CURRENT, true);
+                new Origin(StoreFixture.LEDGER, StoreFixture.ACCOUNT, Outflow.Source.TOTAL, Origin.Grade.LATEST_PROOF, true);
 
         String newest = store.transactions.read(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, job);
@@ -35,7 +35,7 @@ class OutsideRefundOfAccountTest {
                     new Money(1_500, "EUR"),
                     ReportedRefund.Status.SUCCEEDED);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, "by-hand");
-            outflow.learn(byHand, origin, null);
+            outflow.applyReport(byHand, origin, null);
             outflow.bookAs(refund.row, refund.now());
             outflow.save();
             return Outflows.newestFromOutside(sql, StoreFixture.LEDGER, StoreFixture.ACCOUNT, Instant.EPOCH)

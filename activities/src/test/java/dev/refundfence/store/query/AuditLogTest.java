@@ -14,7 +14,7 @@ import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
 import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.AuditLog.Entry;
@@ -61,7 +61,7 @@ class AuditLogTest {
         var watch = store.watch();
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'restored'");
-        watch.adopt(new By("bob", "restored"), true);
+        watch.adopt(new AuditInfo("bob", "restored"), true);
         store.asOwner("UPDATE operator_actions SET at = (SELECT MIN(at) FROM dismissed_orphans)"
                 + " WHERE action = 'dismiss_orphan'");
     }
@@ -96,16 +96,16 @@ class AuditLogTest {
         SettlementFiles files = new SettlementFiles(store.transactions);
         var content = new SettlementFile.Content(
                 "ledger", "default", "0".repeat(64), "ledger", "may.csv", 0, null, null, "it is empty", null);
-        files.begin(content, "cy");
-        files.begin(content, "bob");
+        files.beginUpload(content, "cy");
+        files.beginUpload(content, "bob");
     }
 
     private static void changeControls() {
         ProviderControls controls = new ProviderControls(store.transactions);
-        controls.pauseBecause("by itself", "stripe");
-        controls.change("ledger", Change.PAUSE, new By("ann", "incident"));
-        controls.change("ledger", new Change(null, 2.5, null), new By("bob", "slower"));
-        controls.change("ledger", Change.resume(controls.of("ledger").changedAt()), new By("bob", "over"));
+        controls.pauseAutomatically("by itself", "stripe");
+        controls.change("ledger", Change.PAUSE, new AuditInfo("ann", "incident"));
+        controls.change("ledger", new Change(null, 2.5, null), new AuditInfo("bob", "slower"));
+        controls.change("ledger", Change.resume(controls.get("ledger").changedAt()), new AuditInfo("bob", "over"));
     }
 
     private static void dismissOrphans() {
@@ -147,9 +147,9 @@ class AuditLogTest {
                         "ann resolve look_up_again: seen there",
                         "ann propose_resolution record_transfer: seen there",
                         "bob reject_resolution record_transfer: not made",
-                        "ann ask null: null",
+                        "ann request_refund null: null",
                         "bob approve_resolution send: ",
-                        "ann ask null: null",
+                        "ann request_refund null: null",
                         "bob reject_resolution send: not owed",
                         "cy import_settlement ledger, may.csv: taken although it is empty",
                         "ann pause ledger: incident",

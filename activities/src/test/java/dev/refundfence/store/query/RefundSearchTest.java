@@ -206,7 +206,7 @@ class RefundSearchTest {
     @MethodSource("filters")
     void pages_export_and_sums_have_each_match_once_and_in_order(RefundFilter filter, String condition) {
         String order =
-                filter.givenBack() && filter.text() == null ? "booked_at DESC, id DESC" : "created_at DESC, id DESC";
+                filter.paidOnly() && filter.text() == null ? "booked_at DESC, id DESC" : "created_at DESC, id DESC";
         List<String> expected = store.transactions.read(
                 sql -> sql.fetch("SELECT operation_key" + TABLES + condition + " ORDER BY " + order)
                         .getValues(0, String.class));

@@ -39,10 +39,10 @@ class WorkListTest {
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long returned = store.returned(store.closedAsSucceeded().jobId());
 
-        assertThat(work.page(null, WorkList.Order.MONEY, 0, 10))
+        assertThat(work.page(null, WorkList.SortOrder.MONEY, 0, 10))
                 .extracting(OpenReview::id)
                 .containsExactly(review, proposed.jobId(), returned);
-        assertThat(work.page(OpenReview.PROPOSED, WorkList.Order.AGE, 0, 10))
+        assertThat(work.page(OpenReview.PROPOSED, WorkList.SortOrder.AGE, 0, 10))
                 .extracting(OpenReview::id)
                 .containsExactly(proposed.jobId());
         assertThat(work.totals())
@@ -64,8 +64,8 @@ class WorkListTest {
 
         assertThat(new BacklogCounts(store.transactions).callsByHour())
                 .containsExactlyInAnyOrder(
-                        new BacklogCounts.Calls("ledger", 0, 3, 3, 1, 3, 1, 1),
-                        new BacklogCounts.Calls("ledger", 5, 1, 0, 1, 1, 0, 1));
+                        new BacklogCounts.HourlyCalls("ledger", 0, 3, 3, 1, 3, 1, 1),
+                        new BacklogCounts.HourlyCalls("ledger", 5, 1, 0, 1, 1, 0, 1));
     }
 
     @Test
@@ -99,14 +99,14 @@ class WorkListTest {
         desk.waiting(desk.proposal(proposed.jobId(), SEND_AGAIN));
         long withSibling = store.inReview().jobId();
         store.accepted(store.rows.job(withSibling).getPaymentId());
-        List<OpenReview> items = work.page(null, WorkList.Order.CAUSE, 0, 10);
+        List<OpenReview> items = work.page(null, WorkList.SortOrder.CAUSE, 0, 10);
 
         assertThat(work.find(store.rows.key(proposed.jobId())).cause()).isEqualTo(OpenReview.PROPOSED);
         assertThat(begunBy("ann", items)).extracting(OpenReview::id).containsExactly(proposed.jobId());
         assertThat(begunBy("bob", items)).isEmpty();
         assertThat(items)
                 .filteredOn(item ->
-                        !store.resolutions.standing(item.subject()).otherMoney().equals(OtherMoney.NONE))
+                        !store.resolutions.reviewState(item.subject()).otherMoney().equals(OtherMoney.NONE))
                 .extracting(OpenReview::id)
                 .containsExactly(withSibling);
     }
@@ -116,7 +116,7 @@ class WorkListTest {
         String ofAnn = withProposal("ann");
         String ofCleo = withProposal("cleo");
         desk.outside(store.payment(), 10_200, true);
-        List<OpenReview> items = work.page(null, WorkList.Order.AGE, 0, 10);
+        List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
 
         assertThat(items).extracting(OpenReview::cause).containsExactly("proposed", "proposed", "exceeds_captured");
         assertThat(begunBy("ann", items)).extracting(OpenReview::paymentId).containsExactly(ofAnn);
@@ -144,7 +144,7 @@ class WorkListTest {
     @Test
     void request_that_waits_for_its_approval_was_begun_by_who_asked() {
         store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), "ann");
-        List<OpenReview> items = work.page(null, WorkList.Order.AGE, 0, 10);
+        List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
 
         assertThat(begunBy("ann", items)).extracting(OpenReview::cause).containsExactly("held_approval");
         assertThat(begunBy("bob", items)).isEmpty();

@@ -3,7 +3,7 @@ package dev.refundfence.store.race;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.race.OutflowScene.Start;
 import dev.refundfence.store.race.OutflowScene.Step;
 import java.util.List;
@@ -53,7 +53,7 @@ class OutflowRaceTest {
 
         assertThat(meetings(start, one, other, serial)).as("stops of %s", one).isGreaterThan(1);
         assertThat(meetings(start, other, one, serial)).as("stops of %s", other).isGreaterThan(1);
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
     }
 
     private static End serial(Start start, Step first, Step second) {

@@ -28,7 +28,7 @@ import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.payment.Balances;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
@@ -105,14 +105,14 @@ final class OutflowScene {
                 store.begin(asker, NextAction.RECONCILE);
                 store.toReview(asker);
                 // In bulk, even a small amount needs a second operator.
-                propose(Resolution.CONFIRM_NOTHING_MOVED, Resolutions.Manner.IN_BULK);
+                propose(Resolution.CONFIRM_NOTHING_MOVED, Resolutions.DecisionMode.BULK);
             }
             case TRANSFER_PROPOSED -> {
                 send();
                 store.answered(holder, NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
                 store.writes.write(holder);
                 store.rows.sendsWereBegun(holder.jobId(), "2 HOUR");
-                propose(Resolution.PAID_ANOTHER_WAY, Resolutions.Manner.SINGLY);
+                propose(Resolution.PAID_ANOTHER_WAY, Resolutions.DecisionMode.SINGLE);
             }
         }
     }
@@ -123,7 +123,7 @@ final class OutflowScene {
         providerKey = store.rows.job(holder.jobId()).getProviderKey();
     }
 
-    private void propose(Resolution resolution, Resolutions.Manner manner) {
+    private void propose(Resolution resolution, Resolutions.DecisionMode manner) {
         ResolutionAnswer answer =
                 store.resolutions.propose(store.proposal(holder.jobId(), resolution, Proposal.Details.NONE), manner);
         proposal = ((ResolutionAnswer.AwaitingApproval) answer).id();
@@ -139,7 +139,7 @@ final class OutflowScene {
             case REGISTER ->
                 RaceStep.word(new PaymentIntake(over)
                         .register(new Payment(
-                                SHOP, payment, new Payment.At(LEDGER, ACCOUNT, payment), new Money(10_000, "EUR"))));
+                                SHOP, payment, new Payment.ProviderRef(LEDGER, ACCOUNT, payment), new Money(10_000, "EUR"))));
             case NEW_REFUND ->
                 RaceStep.word(StoreFixture.intake(over, StoreFixture::contract)
                         .accept(StoreFixture.request(payment, AMOUNT.minor())));
@@ -149,21 +149,21 @@ final class OutflowScene {
             case OUTSIDE_HINT -> store(over, event(false, Status.SUCCEEDED), false);
             case OUTSIDE_FAILURE_HINT -> store(over, event(false, Status.FAILED), false);
             case SHOWN -> {
-                lookUps(over).writeShown(lookUp, event(false, Status.SUCCEEDED));
+                lookUps(over).storeFoundRefund(lookUp, event(false, Status.SUCCEEDED));
                 yield "written";
             }
             case NOT_FOUND -> {
-                lookUps(over).writeUnshown(lookUp, new ProviderOutcome.NotFound("by id"));
+                lookUps(over).storeNotShown(lookUp, new ProviderOutcome.NotFound("by id"));
                 yield "written";
             }
             case APPROVE ->
                 RaceStep.word(new Resolutions(
                                 over,
                                 StoreFixture::contract,
-                                query -> PaymentRead.NONE,
+                                query -> PaymentRead.NOT_READ,
                                 StoreFixture.STAFF,
                                 new DailyLimits(Map.of()))
-                        .approve(proposal, effect, "bob", Resolutions.Manner.SINGLY));
+                        .approve(proposal, effect, "bob", Resolutions.DecisionMode.SINGLE));
         };
     }
 
@@ -175,7 +175,7 @@ final class OutflowScene {
         var refund = new ReportedRefund((own ? "own-" : "outside-") + payment, List.of(payment), AMOUNT, status);
         return new ProviderEvent(
                 UUID.randomUUID().toString(),
-                new ProviderEvent.About(own ? providerKey : null, refund.providerRefundId()),
+                new ProviderEvent.RefundRef(own ? providerKey : null, refund.providerRefundId()),
                 order -> refund.outcome(),
                 new Reply(status.word(), AMOUNT, "{}"),
                 refund);
@@ -199,16 +199,16 @@ final class OutflowScene {
 
     private List<String> facts(DSLContext sql) {
         List<String> facts = new ArrayList<>();
-        PaymentsRecord row = Balances.find(sql, SHOP.value(), payment);
+        PaymentsRecord row = PaymentTables.find(sql, SHOP.value(), payment);
         facts.add("reserved " + row.getReservedMinor());
         facts.add("refunded " + row.getRefundedMinor());
         facts.add("outside " + row.getOutsideMinor());
-        PaymentBooks books = Balances.books(sql, row);
+        PaymentBooks books = PaymentTables.readBooks(sql, row);
         books.cases().forEach(one -> facts.add("case " + one.reason().word()));
         for (Outflow outflow : books.outflows()) {
             String name = outflow.reference().replaceAll("-.*", " ");
             facts.add(name + outflow.state().word());
-            facts.add(name + (outflow.status().isInDoubt() ? "in doubt" : "certain"));
+            facts.add(name + (outflow.status().hasContradictingHint() ? "in doubt" : "certain"));
         }
         for (OutflowsRecord outflow : outflows(sql)) {
             boolean due = outflow.getNextLookUpAt() != null

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.Cause;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.RefundTransitionsRecord;
@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 /** The invariants after every race, read from the rows. */
 final class RaceChecks {
 
-    private static final List<String> TAKING = List.of(Cause.CLAIMED.word(), Cause.TAKEN_OVER.word());
+    private static final List<String> TAKING = List.of(TransitionCause.CLAIMED.word(), TransitionCause.TAKEN_OVER.word());
 
     private final RaceScene scene;
     private final RefundJobsRecord job;
@@ -77,7 +77,7 @@ final class RaceChecks {
 
     // A takeover is recorded under the claim that took over, and ends the one before.
     private static long recordedUnder(RefundAttemptsRecord claim) {
-        return claim.getAttempt() + (claim.getEndedAs().equals(Cause.TAKEN_OVER.word()) ? 1 : 0);
+        return claim.getAttempt() + (claim.getEndedAs().equals(TransitionCause.TAKEN_OVER.word()) ? 1 : 0);
     }
 
     private void noCallBeganAfterItsClaimWasOver() {

@@ -85,16 +85,16 @@ record RaceScene(
     ResolutionAnswer resolve(RaceManner manner) {
         if (manner != RaceManner.OTHER) {
             return store.resolutions.approve(
-                    proposals.getFirst(), "release 15.00 EUR", "bob", Resolutions.Manner.SINGLY);
+                    proposals.getFirst(), "release 15.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
         }
         var opposite = new Proposal(
                 new Subject.OfRefund(key()),
                 version,
                 Resolution.CONFIRM_SUCCEEDED,
                 Proposal.Details.booking("pr-" + job(), null),
-                new Proposal.Grounds("the dashboard", "seen there"),
+                new Proposal.Justification("the dashboard", "seen there"),
                 "cleo");
-        return store.resolutions.propose(opposite, Resolutions.Manner.SINGLY);
+        return store.resolutions.propose(opposite, Resolutions.DecisionMode.SINGLE);
     }
 
     static Fence fence(RefundAttemptsRecord claim) {

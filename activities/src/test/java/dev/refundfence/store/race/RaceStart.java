@@ -4,7 +4,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal;
@@ -86,7 +86,7 @@ enum RaceStart {
     }
 
     private static long givenBack(StoreFixture store, Fence fence, NextAction next) {
-        Why why = Why.because("for this test");
+        Explanation why = Explanation.because("for this test");
         store.write(fence, new Decision.Reschedule(next, Duration.ZERO, why));
         return fence.jobId();
     }
@@ -113,7 +113,7 @@ enum RaceStart {
         // In bulk, even a small amount needs a second operator.
         store.resolutions.propose(
                 store.proposal(review.jobId(), Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE),
-                Resolutions.Manner.IN_BULK);
+                Resolutions.DecisionMode.BULK);
         return review;
     }
 

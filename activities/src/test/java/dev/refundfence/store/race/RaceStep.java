@@ -6,7 +6,7 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Decision;
-import dev.refundfence.rules.Decision.Why;
+import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.StoreFixture;
@@ -47,14 +47,14 @@ enum RaceStep {
     static String word(Object answer) {
         return switch (answer) {
             case ResolutionAnswer.Refused refused -> refused.obstacle().name().toLowerCase(Locale.ROOT);
-            case ResolutionAnswer.Applied applied -> applied.before() ? "already_applied" : "applied";
+            case ResolutionAnswer.Applied applied -> applied.alreadyApplied() ? "already_applied" : "applied";
             default -> AnswerWord.of(answer);
         };
     }
 
     private Object answer(RaceScene scene, RaceManner manner) {
         StoreFixture store = scene.store();
-        Why why = Why.because("for this test");
+        Explanation why = Explanation.because("for this test");
         return switch (this) {
             case CLAIM, TAKEOVER -> store.claim(scene.job(), scene.claimId(name(), manner));
             case BEGIN -> store.begin(scene.fence(manner), RaceScene.kind(scene.claim(manner)));
@@ -63,14 +63,14 @@ enum RaceStep {
             case RESCHEDULE ->
                 store.write(scene.fence(manner), new Decision.Reschedule(NextAction.RECONCILE, Duration.ZERO, why));
             case FAIL -> store.write(scene.fence(manner), new Decision.Fail("card_gone"));
-            case REVIEW -> store.write(scene.fence(manner), new Decision.Review(ReviewReason.OUTCOME_UNKNOWN, why));
+            case REVIEW -> store.write(scene.fence(manner), new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, why));
             case OBSERVE -> observe(store, scene.unheard(manner));
             case CANCEL -> store.cancels.cancel(scene.key());
             case RESOLVE -> scene.resolve(manner);
         };
     }
 
-    private static FencedCalls.Stored observe(StoreFixture store, RefundAttemptsRecord call) {
+    private static FencedCalls.StoreOutcome observe(StoreFixture store, RefundAttemptsRecord call) {
         Fence fence = RaceScene.fence(call);
         NextAction kind = RaceScene.kind(call);
         ProviderOutcome outcome = kind == NextAction.SEND ? StoreFixture.succeeded(fence) : new NotFound("by key");

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.race.RaceStep.RaceManner;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ class RaceTest {
     @AfterAll
     static void booksAgree() {
         try (StoreFixture closing = store) {
-            assertThat(new BookAudit(closing.transactions).differences()).isEmpty();
+            assertThat(new ConsistencyCheck(closing.transactions).findInconsistencies()).isEmpty();
         }
     }
 

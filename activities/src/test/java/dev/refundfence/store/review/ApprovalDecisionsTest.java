@@ -30,9 +30,9 @@ class ApprovalDecisionsTest {
     private final Approver approvals = new Approver(store.transactions);
     private final String payment = store.payment();
     private final RefundKey key = asked();
-    private final Standing shown = approvals.look(key);
+    private final ReviewState shown = approvals.look(key);
 
-    private Approver withStaff(Map<String, Set<Staff.Role>> roles) {
+    private Approver withStaff(Map<String, Set<OperatorPermissions.Role>> roles) {
         return new Approver(store.transactions, new DailyLimits(Map.of()), StoreFixture.staff(roles, Map.of()));
     }
 
@@ -44,7 +44,7 @@ class ApprovalDecisionsTest {
 
     @Test
     void approving_needs_an_approver_and_rejecting_either_role() {
-        Approver reviewers = withStaff(Map.of("ann", Set.of(Staff.Role.REVIEWER), "bob", Set.of(Staff.Role.REVIEWER)));
+        Approver reviewers = withStaff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER), "bob", Set.of(OperatorPermissions.Role.REVIEWER)));
 
         assertThat(reviewers.approve(shown, "bob")).isEqualTo("ROLE_MISSING");
         assertThat(reviewers.reject(shown, "no", "vera")).isEqualTo("ROLE_MISSING");
@@ -53,7 +53,7 @@ class ApprovalDecisionsTest {
 
     @Test
     void request_of_someone_who_is_no_longer_a_reviewer_can_only_be_rejected() {
-        Approver withoutAnn = withStaff(Map.of("bob", Set.of(Staff.Role.APPROVER)));
+        Approver withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
 
         assertThat(withoutAnn.approve(shown, "bob")).isEqualTo("AUTHOR_REMOVED");
         assertThat(withoutAnn.reject(shown, "no", "bob")).isEqualTo("rejected");
@@ -77,7 +77,7 @@ class ApprovalDecisionsTest {
     @Test
     void refund_that_replaces_another_of_the_same_amount_must_be_seen_too() {
         long first = store.accepted(payment);
-        Standing seen = approvals.look(key);
+        ReviewState seen = approvals.look(key);
         store.cancels.cancel(store.rows.key(first));
         store.accepted(payment);
 
@@ -87,7 +87,7 @@ class ApprovalDecisionsTest {
     @Test
     void other_money_stops_neither_a_rejection_nor_the_repetition_of_an_approval() {
         RefundKey second = asked();
-        Standing seen = approvals.look(second);
+        ReviewState seen = approvals.look(second);
         approvals.approve(seen, "bob");
         store.accepted(payment);
 

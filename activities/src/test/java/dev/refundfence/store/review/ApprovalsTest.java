@@ -52,7 +52,7 @@ class ApprovalsTest {
     private final Approver approvals = new Approver(store.transactions);
     private final long job = accepted(new Money(1_500, "EUR"), "ann");
     private final RefundKey key = store.rows.key(job);
-    private final Standing shown = approvals.look(key);
+    private final ReviewState shown = approvals.look(key);
 
     @ParameterizedTest
     @CsvSource({"1000, EUR, , CLAIMED", "1001, EUR, , HELD", "1, USD, , HELD", "1, EUR, ann, HELD"})
@@ -200,7 +200,7 @@ class ApprovalsTest {
     @Test
     void another_operator_approves_it_once_and_a_replay_does_nothing() {
         assertThat(approvals.approve(shown, "ANN")).isEqualTo("OWN_RESOLUTION");
-        assertThat(store.resolutions.approve(shown.proposal(), "send 1.00 EUR", "bob", Resolutions.Manner.SINGLY))
+        assertThat(store.resolutions.approve(shown.proposal(), "send 1.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
                 .isInstanceOf(ResolutionAnswer.Refused.class);
         assertThat(approvals.approve(shown, "bob")).isEqualTo("applied");
         assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
@@ -241,8 +241,8 @@ class ApprovalsTest {
         assertThat(new WorkList(store.transactions).decidable("held_approval", null, null, 10))
                 .extracting(Reviews.OpenReview::awaitingApproval)
                 .containsExactly(shown.proposal());
-        assertThat(store.resolutions.standing(new Subject.OfRefund(key)))
-                .extracting(Standing::proposal, Standing::effect)
+        assertThat(store.resolutions.reviewState(new Subject.OfRefund(key)))
+                .extracting(ReviewState::proposal, ReviewState::effect)
                 .containsExactly(shown.proposal(), "send 15.00 EUR beside 7.00 EUR given back elsewhere");
     }
 

@@ -16,26 +16,26 @@ public final class Approver {
         this(transactions, new DailyLimits(Map.of()), StoreFixture.STAFF);
     }
 
-    public Approver(Transactions transactions, DailyLimits limits, Staff staff) {
-        resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NONE, staff, limits);
+    public Approver(Transactions transactions, DailyLimits limits, OperatorPermissions staff) {
+        resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NOT_READ, staff, limits);
     }
 
     /** What an approver is shown now. */
-    public Standing look(RefundKey key) {
-        return resolutions.standing(new Subject.OfRefund(key));
+    public ReviewState look(RefundKey key) {
+        return resolutions.reviewState(new Subject.OfRefund(key));
     }
 
-    public String approve(Standing seen, String operator) {
-        return word(resolutions.approve(seen.proposal(), seen.effect(), operator, Resolutions.Manner.SINGLY));
+    public String approve(ReviewState seen, String operator) {
+        return word(resolutions.approve(seen.proposal(), seen.effect(), operator, Resolutions.DecisionMode.SINGLE));
     }
 
-    public String reject(Standing seen, String reason, String operator) {
+    public String reject(ReviewState seen, String reason, String operator) {
         return word(resolutions.reject(seen.proposal(), reason, operator));
     }
 
     private static String word(ResolutionAnswer answer) {
         return switch (answer) {
-            case ResolutionAnswer.Applied applied -> applied.before() ? "repeated" : "applied";
+            case ResolutionAnswer.Applied applied -> applied.alreadyApplied() ? "repeated" : "applied";
             case ResolutionAnswer.AwaitingApproval waiting -> "waiting";
             case ResolutionAnswer.Rejected rejected -> "rejected";
             case ResolutionAnswer.Refused refused -> refused.obstacle().name();

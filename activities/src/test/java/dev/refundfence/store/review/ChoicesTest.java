@@ -18,7 +18,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a {@link Standing} offers, and that a decision gets the answer that was announced. */
+/** What a {@link ReviewState} offers, and that a decision gets the answer that was announced. */
 @Tag("service")
 class ChoicesTest {
     @AutoClose
@@ -79,12 +79,12 @@ class ChoicesTest {
         """)
     void every_offered_choice_is_accepted_and_every_other_is_refused_as_announced(String scene, String expected) {
         Subject subject = subject(scene);
-        Standing standing = store.resolutions.standing(subject);
+        ReviewState standing = store.resolutions.reviewState(subject);
         assertThat(standing.choices().stream().map(ChoicesTest::brief).collect(Collectors.joining(" ")))
                 .isEqualTo(expected);
 
         for (Resolution resolution : Resolution.values()) {
-            Standing.Choice choice = standing.choices().stream()
+            ReviewState.Choice choice = standing.choices().stream()
                     .filter(listed -> listed.resolution() == resolution)
                     .findAny()
                     .orElse(null);
@@ -100,11 +100,11 @@ class ChoicesTest {
             }
         }
 
-        assertThat(store.resolutions.standing(subject).version()).isEqualTo(standing.version());
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(store.resolutions.reviewState(subject).version()).isEqualTo(standing.version());
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
     }
 
-    private void accept(Subject subject, Standing.Choice choice) {
+    private void accept(Subject subject, ReviewState.Choice choice) {
         ResolutionAnswer answer = propose(subject, choice.resolution());
         if (choice.needsApproval()) {
             assertThat(answer).as(brief(choice)).isInstanceOf(AwaitingApproval.class);
@@ -113,7 +113,7 @@ class ChoicesTest {
         assertThat(answer).as(brief(choice)).isInstanceOf(Applied.class);
     }
 
-    private static String brief(Standing.Choice choice) {
+    private static String brief(ReviewState.Choice choice) {
         String word = choice.resolution().word();
         return choice.obstacle() == null
                 ? word + (choice.needsApproval() ? "*" : "")
@@ -122,8 +122,8 @@ class ChoicesTest {
 
     /** Names what the page would have filled in. */
     private ResolutionAnswer propose(Subject subject, Resolution resolution) {
-        Standing standing = store.resolutions.standing(subject);
-        List<PaymentBooks.Entry> shown = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
+        ReviewState standing = store.resolutions.reviewState(subject);
+        List<PaymentBooks.OutflowEntry> shown = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
                 .toList();
         Details details = switch (resolution) {
             case CONFIRM_SUCCEEDED ->
@@ -197,7 +197,7 @@ class ChoicesTest {
 
     private void disputeWithoutFlag(String payment) {
         desk.dispute(payment, Dispute.Status.OPEN);
-        store.disputes.mark(StoreFixture.SHOP, payment, false);
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
     }
 
     private static long after(long job, LongConsumer step) {

@@ -25,14 +25,14 @@ class DoubtfulDebtTest {
     @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true", "CAPTURED_LESS, true", "INSUFFICIENT_BALANCE, false"})
     void no_transfer_is_offered_and_one_operator_cannot_end_the_refund(ReviewReason reason, boolean isDoubtful) {
         var refused = store.refused();
-        store.write(refused, new Decision.Review(reason, Decision.Why.because("refused")));
+        store.write(refused, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));
         store.rows.sendsWereBegun(refused.jobId(), "2 HOUR");
 
-        Standing standing = store.standing(refused.jobId());
+        ReviewState standing = store.standing(refused.jobId());
 
         assertThat(standing.offered().stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
                 .isEqualTo(!isDoubtful);
-        assertThat(standing.offered()).contains(new Standing.Choice(CONFIRM_NOTHING_MOVED, isDoubtful, null));
+        assertThat(standing.offered()).contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, isDoubtful, null));
     }
 
     @ParameterizedTest
@@ -40,11 +40,11 @@ class DoubtfulDebtTest {
     void an_unclear_refusal_stops_a_transfer_in_a_review_for_another_reason(ReviewReason reason) {
         var sender = store.sending();
         store.answered(sender, NextAction.SEND, new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false));
-        store.write(sender, new Decision.Review(reason, Decision.Why.because("refused")));
+        store.write(sender, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));
         store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
 
         assertThat(store.standing(sender.jobId()).offered())
                 .noneMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY)
-                .contains(new Standing.Choice(CONFIRM_NOTHING_MOVED, true, null));
+                .contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, true, null));
     }
 }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.sql.CommitUnknownException;
-import dev.refundfence.store.InMemoryRegistry;
+import dev.refundfence.store.InMemoryBindingStore;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.Owner;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.NamespaceBinding;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.review.Proposal.Details;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
@@ -23,16 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("service")
 class LostTransfersTest {
 
-    private static final By ANN = new By("ann", "the replica was behind");
-    private static final DatabaseWatch.Settings SETTINGS =
-            new DatabaseWatch.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false);
+    private static final AuditInfo ANN = new AuditInfo("ann", "the replica was behind");
+    private static final FailoverMonitor.Settings SETTINGS =
+            new FailoverMonitor.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false);
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
     private final ReviewFixture review = new ReviewFixture(store);
-    private final InMemoryRegistry record = new InMemoryRegistry();
-    private final DatabaseWatch watch = new DatabaseWatch(store.transactions, record, SETTINGS);
+    private final InMemoryBindingStore record = new InMemoryBindingStore();
+    private final FailoverMonitor watch = new FailoverMonitor(store.transactions, record, SETTINGS);
 
     @BeforeEach
     void start() {
@@ -59,7 +59,7 @@ class LostTransfersTest {
         assertThatThrownBy(() -> watch.adopt(ANN, true)).hasMessageContaining("has lost 1 of the bank transfers");
         review.waiting(transfer(payment));
 
-        assertThat(watch.adopt(ANN, true)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+        assertThat(watch.adopt(ANN, true)).isEqualTo(FailoverMonitor.State.UNADOPTED);
     }
 
     @ParameterizedTest
@@ -73,12 +73,12 @@ class LostTransfersTest {
 
         assertThatThrownBy(() -> watch.adopt(ANN, false)).hasMessageContaining("may lack some of the bank transfers");
         assertThatThrownBy(() -> watch.adopt(ANN, false)).as("a second command").hasMessageContaining("may lack");
-        assertThat(watch.adopt(ANN, true)).isEqualTo(DatabaseWatch.State.UNADOPTED);
+        assertThat(watch.adopt(ANN, true)).isEqualTo(FailoverMonitor.State.UNADOPTED);
     }
 
     @Test
     void running_instance_remembers_the_count_that_temporal_has_lost_too() {
-        Owner backup = record.read().owner();
+        NamespaceBinding backup = record.read().owner();
         loseATransfer(store.payment());
         record.replace(record.read(), backup);
 
@@ -87,9 +87,9 @@ class LostTransfersTest {
 
     @Test
     void running_instance_restores_the_count_that_temporal_has_lost_too() {
-        var other = new DatabaseWatch(new Transactions(store.pool), record, SETTINGS);
+        var other = new FailoverMonitor(new Transactions(store.pool), record, SETTINGS);
         other.check();
-        Owner backup = record.read().owner();
+        NamespaceBinding backup = record.read().owner();
         loseATransfer(store.payment());
         record.replace(record.read(), backup);
         other.check();

@@ -11,7 +11,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.StoreFixture;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
@@ -39,7 +39,7 @@ class MovedMoneyTest {
 
     /** Reserved, refunded, excess. */
     private List<Long> balance(long job) {
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
         PaymentsRecord payment = store.rows.paymentOf(job);
         return List.of(payment.getReservedMinor(), payment.getRefundedMinor(), payment.getExcessMinor());
     }
@@ -139,7 +139,7 @@ class MovedMoneyTest {
         confirm(job, null);
 
         assertThat(store.standing(job).outflows())
-                .extracting(entry -> entry.outflow().status().isInDoubt())
+                .extracting(entry -> entry.outflow().status().hasContradictingHint())
                 .containsExactly(true);
     }
 }

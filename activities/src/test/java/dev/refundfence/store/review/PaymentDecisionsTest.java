@@ -12,7 +12,7 @@ import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Rejected;
-import dev.refundfence.store.review.Resolutions.Manner;
+import dev.refundfence.store.review.Resolutions.DecisionMode;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -34,7 +34,7 @@ class PaymentDecisionsTest {
         long id = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, hint));
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
 
-        assertThat(store.resolutions.approve(id, "dismiss 7.00 EUR", "bob", Manner.SINGLY))
+        assertThat(store.resolutions.approve(id, "dismiss 7.00 EUR", "bob", DecisionMode.SINGLE))
                 .isEqualTo(new Applied(id, false));
 
         assertThat(desk.refundable(payment)).isEqualTo(10_000);
@@ -89,11 +89,11 @@ class PaymentDecisionsTest {
         assertThat(desk.reasons()).containsExactly("exceeds_captured");
         long id = desk.waiting(desk.proposal(payment, ACCEPT_DIFFERENCE, firstCase()));
 
-        store.resolutions.approve(id, "accept 2.00 EUR", "bob", Manner.SINGLY);
+        store.resolutions.approve(id, "accept 2.00 EUR", "bob", DecisionMode.SINGLE);
 
         assertThat(desk.reasons()).isEmpty();
         assertThat(desk.standing(payment).cases())
-                .extracting(Standing.StoredCase::accepted)
+                .extracting(ReviewState.StoredCase::accepted)
                 .containsExactly(true);
 
         desk.outside(payment, 100, true);
@@ -106,7 +106,7 @@ class PaymentDecisionsTest {
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 
-        store.resolutions.approve(id, "record 7.00 EUR", "bob", Manner.SINGLY);
+        store.resolutions.approve(id, "record 7.00 EUR", "bob", DecisionMode.SINGLE);
 
         assertThat(desk.refundable(payment)).isEqualTo(9_300);
         assertThat(desk.reasons()).isEmpty();

@@ -29,15 +29,15 @@ import dev.refundfence.store.Together;
 import dev.refundfence.store.database.PausePoint;
 import dev.refundfence.store.database.Paused;
 import dev.refundfence.store.intake.DailyLimits;
-import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.review.Proposal.Details;
-import dev.refundfence.store.review.Proposal.Grounds;
+import dev.refundfence.store.review.Proposal.Justification;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Rejected;
-import dev.refundfence.store.review.Resolutions.Manner;
+import dev.refundfence.store.review.Resolutions.DecisionMode;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.util.Collections;
 import java.util.List;
@@ -62,11 +62,11 @@ class ProposalsTest {
     private final long job = desk.inReview();
     private final Subject subject = new Subject.OfRefund(store.rows.key(job));
 
-    private Resolutions withStaff(Map<String, Set<Staff.Role>> roles, Map<String, Long> aloneUpTo) {
+    private Resolutions withStaff(Map<String, Set<OperatorPermissions.Role>> roles, Map<String, Long> aloneUpTo) {
         return new Resolutions(
                 store.transactions,
                 StoreFixture::contract,
-                query -> PaymentRead.NONE,
+                query -> PaymentRead.NOT_READ,
                 StoreFixture.staff(roles, aloneUpTo),
                 new DailyLimits(Map.of()));
     }
@@ -77,13 +77,13 @@ class ProposalsTest {
         long id = desk.waiting(desk.proposal(job, CONFIRM_SUCCEEDED));
 
         assertThat(obstacle(store.approve(id, "ANN"))).isEqualTo(Obstacle.OWN_RESOLUTION);
-        assertThat(obstacle(store.resolutions.approve(id, "book 1.50 EUR", "bob", Manner.SINGLY)))
+        assertThat(obstacle(store.resolutions.approve(id, "book 1.50 EUR", "bob", DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.REVIEW_CHANGED);
         assertThat(store.rows.job(job)).isEqualTo(before);
         assertThat(store.standing(job).outflows()).isEmpty();
         assertThat(store.standing(job).proposal()).isEqualTo(id);
 
-        assertThat(store.resolutions.approve(id, "book 15.00 EUR", "bob", Manner.SINGLY))
+        assertThat(store.resolutions.approve(id, "book 15.00 EUR", "bob", DecisionMode.SINGLE))
                 .isEqualTo(new Applied(id, false));
         assertThat(store.standing(job).proposal()).isNull();
     }
@@ -116,29 +116,29 @@ class ProposalsTest {
         Resolutions split = withStaff(
                 Map.of(
                         "ann",
-                        Set.of(Staff.Role.REVIEWER),
+                        Set.of(OperatorPermissions.Role.REVIEWER),
                         "bob",
-                        Set.of(Staff.Role.APPROVER),
+                        Set.of(OperatorPermissions.Role.APPROVER),
                         "cleo",
-                        Set.of(Staff.Role.REVIEWER)),
+                        Set.of(OperatorPermissions.Role.REVIEWER)),
                 Map.of());
         long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
 
         assertThat(List.of(
-                        split.propose(desk.proposal(subject, LOOK_UP_AGAIN, Details.NONE, "bob"), Manner.SINGLY),
-                        split.approve(id, "send 15.00 EUR", "cleo", Manner.SINGLY),
+                        split.propose(desk.proposal(subject, LOOK_UP_AGAIN, Details.NONE, "bob"), DecisionMode.SINGLE),
+                        split.approve(id, "send 15.00 EUR", "cleo", DecisionMode.SINGLE),
                         split.reject(id, "no", "vera")))
                 .map(ReviewFixture::obstacle)
                 .containsOnly(Obstacle.ROLE_MISSING);
-        assertThat(split.approve(id, "send 15.00 EUR", "Bob", Manner.SINGLY)).isInstanceOf(Applied.class);
+        assertThat(split.approve(id, "send 15.00 EUR", "Bob", DecisionMode.SINGLE)).isInstanceOf(Applied.class);
     }
 
     @Test
     void proposal_of_someone_who_is_no_longer_a_reviewer_is_void() {
         long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
-        Resolutions withoutAnn = withStaff(Map.of("bob", Set.of(Staff.Role.APPROVER)), Map.of());
+        Resolutions withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)), Map.of());
 
-        assertThat(obstacle(withoutAnn.approve(id, "send 15.00 EUR", "bob", Manner.SINGLY)))
+        assertThat(obstacle(withoutAnn.approve(id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.AUTHOR_REMOVED);
     }
 
@@ -148,15 +148,15 @@ class ProposalsTest {
         Resolutions limited = new Resolutions(
                 store.transactions,
                 StoreFixture::contract,
-                query -> PaymentRead.NONE,
-                new Staff(StoreFixture.STAFF.roles(), Map.of(currency, minor)),
+                query -> PaymentRead.NOT_READ,
+                new OperatorPermissions(StoreFixture.STAFF.roles(), Map.of(currency, minor)),
                 new DailyLimits(Map.of()));
 
         assertThat(List.of(
                         desk.proposal(job, CONFIRM_NOTHING_MOVED),
                         desk.proposal(desk.paidInReview(1_500), CONFIRM_SUCCEEDED)))
                 .map(proposal ->
-                        limited.propose(proposal, Manner.SINGLY).getClass().getSimpleName())
+                        limited.propose(proposal, DecisionMode.SINGLE).getClass().getSimpleName())
                 .containsOnly(answer);
     }
 
@@ -176,12 +176,12 @@ class ProposalsTest {
 
     @Test
     void send_that_may_be_lost_is_not_released_alone_where_there_is_no_look_up() {
-        DatabaseWatch watch = store.watch();
+        FailoverMonitor watch = store.watch();
         watch.check();
         assertThat(releaseWithoutLookUp().needsApproval()).isFalse();
 
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new By("ann", "the replica was behind"), true);
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
 
         assertThat(releaseWithoutLookUp().needsApproval()).isTrue();
     }
@@ -190,20 +190,20 @@ class ProposalsTest {
     void a_refund_that_stays_pending_where_there_is_no_look_up_is_released_by_one_decision_of_two_operators() {
         Fence sent = store.sending();
         store.answered(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
-        store.write(sent, new Decision.Review(ReviewReason.PENDING_TOO_LONG, Decision.Why.because("no webhook")));
+        store.write(sent, new Decision.ManualReview(ReviewReason.PENDING_TOO_LONG, Decision.Explanation.because("no webhook")));
         store.rows.sendsWereBegun(sent.jobId(), "2 HOUR");
         Proposal release = desk.proposal(sent.jobId(), CONFIRM_NOTHING_MOVED);
         Resolutions blind = withoutLookUp();
 
         assertThat(obstacle(desk.propose(release))).isEqualTo(Obstacle.OUTFLOW_COUNTS);
-        assertThat(obstacle(blind.propose(release, Manner.IN_BULK))).isEqualTo(Obstacle.NOT_IN_BULK);
-        var waiting = (AwaitingApproval) blind.propose(release, Manner.SINGLY);
-        assertThat(blind.approve(waiting.id(), "release 15.00 EUR", "bob", Manner.SINGLY))
+        assertThat(obstacle(blind.propose(release, DecisionMode.BULK))).isEqualTo(Obstacle.NOT_IN_BULK);
+        var waiting = (AwaitingApproval) blind.propose(release, DecisionMode.SINGLE);
+        assertThat(blind.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.SINGLE))
                 .isInstanceOf(Applied.class);
 
         assertThat(store.rows.job(sent.jobId()).getState()).isEqualTo("failed");
         assertThat(desk.standing(desk.paymentOf(sent.jobId())).outflows())
-                .extracting(PaymentBooks.Entry::countedMinor)
+                .extracting(PaymentBooks.OutflowEntry::countedMinor)
                 .containsExactly(0L);
     }
 
@@ -212,13 +212,13 @@ class ProposalsTest {
         return new Resolutions(
                 store.transactions,
                 any -> blind,
-                query -> PaymentRead.NONE,
+                query -> PaymentRead.NOT_READ,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
     }
 
-    private Standing.Choice releaseWithoutLookUp() {
-        return withoutLookUp().standing(subject).choices().stream()
+    private ReviewState.Choice releaseWithoutLookUp() {
+        return withoutLookUp().reviewState(subject).choices().stream()
                 .filter(choice -> choice.resolution() == CONFIRM_NOTHING_MOVED)
                 .findFirst()
                 .orElseThrow();
@@ -226,13 +226,13 @@ class ProposalsTest {
 
     @Test
     void in_bulk_only_a_look_up_is_decided_alone() {
-        assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), Manner.IN_BULK))
+        assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
 
         var waiting =
-                (AwaitingApproval) store.resolutions.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED), Manner.IN_BULK);
+                (AwaitingApproval) store.resolutions.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED), DecisionMode.BULK);
 
-        assertThat(store.resolutions.approve(waiting.id(), "release 15.00 EUR", "bob", Manner.IN_BULK))
+        assertThat(store.resolutions.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
     }
 
@@ -242,9 +242,9 @@ class ProposalsTest {
             Resolution resolution, String effect) {
         Proposal proposal = desk.proposal(job, resolution);
 
-        assertThat(obstacle(store.resolutions.propose(proposal, Manner.IN_BULK)))
+        assertThat(obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
                 .isEqualTo(Obstacle.NOT_IN_BULK);
-        assertThat(obstacle(store.resolutions.approve(desk.waiting(proposal), effect, "bob", Manner.IN_BULK)))
+        assertThat(obstacle(store.resolutions.approve(desk.waiting(proposal), effect, "bob", DecisionMode.BULK)))
                 .isEqualTo(Obstacle.NOT_IN_BULK);
     }
 
@@ -315,7 +315,7 @@ class ProposalsTest {
         Subject other = new Subject.OfRefund(store.rows.key(desk.inReview()));
 
         assertThat(obstacle(desk.propose(
-                        new Proposal(other, mine.seen(), LOOK_UP_AGAIN, Details.NONE, mine.grounds(), "ann"))))
+                        new Proposal(other, mine.seenVersion(), LOOK_UP_AGAIN, Details.NONE, mine.justification(), "ann"))))
                 .isEqualTo(Obstacle.REVIEW_CHANGED);
     }
 
@@ -323,15 +323,15 @@ class ProposalsTest {
     void unknown_refund_payment_or_proposal_is_not_found() {
         Subject refund = new Subject.OfRefund(new RefundKey(StoreFixture.SHOP, new OperationKey("nobody-asked")));
         Subject payment = new Subject.OfPayment(new Scope("another"), desk.paymentOf(job));
-        Grounds grounds = new Grounds("ticket 7", "seen");
+        Justification grounds = new Justification("ticket 7", "seen");
 
-        assertThat(store.resolutions.standing(refund)).isNull();
-        assertThat(store.resolutions.standing(payment)).isNull();
+        assertThat(store.resolutions.reviewState(refund)).isNull();
+        assertThat(store.resolutions.reviewState(payment)).isNull();
         assertThat(List.of(
                         desk.propose(new Proposal(refund, "v", LOOK_UP_AGAIN, Details.NONE, grounds, "ann")),
                         desk.propose(new Proposal(
                                 payment, "v", DISMISS_OUTFLOW, ProposalDetails.ofOutflow(1), grounds, "ann")),
-                        store.resolutions.approve(0, "none", "bob", Manner.SINGLY),
+                        store.resolutions.approve(0, "none", "bob", DecisionMode.SINGLE),
                         store.resolutions.reject(0, "no", "bob")))
                 .map(ReviewFixture::obstacle)
                 .containsOnly(Obstacle.NOT_FOUND);
@@ -342,12 +342,12 @@ class ProposalsTest {
         Resolutions elsewhere = new Resolutions(
                 store.transactions,
                 provider -> null,
-                query -> PaymentRead.NONE,
+                query -> PaymentRead.NOT_READ,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
 
-        assertThat(elsewhere.standing(subject).choices()).isEmpty();
-        assertThat(obstacle(elsewhere.propose(desk.proposal(job, LOOK_UP_AGAIN), Manner.SINGLY)))
+        assertThat(elsewhere.reviewState(subject).choices()).isEmpty();
+        assertThat(obstacle(elsewhere.propose(desk.proposal(job, LOOK_UP_AGAIN), DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.PROVIDER_UNKNOWN);
     }
 }

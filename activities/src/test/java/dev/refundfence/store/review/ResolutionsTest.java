@@ -59,7 +59,7 @@ class ResolutionsTest {
                 .as("an id that only operators have named is looked up")
                 .extracting(
                         entry -> entry.outflow().state(),
-                        entry -> entry.outflow().status().isInDoubt())
+                        entry -> entry.outflow().status().hasContradictingHint())
                 .containsExactly(tuple(Outflow.State.CONFIRMED, true));
     }
 
@@ -213,7 +213,7 @@ class ResolutionsTest {
 
         assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
         assertThat(store.standing(job).suspects())
-                .extracting(PaymentBooks.Entry::id)
+                .extracting(PaymentBooks.OutflowEntry::id)
                 .containsExactly(later);
     }
 

@@ -11,16 +11,16 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
-import dev.refundfence.store.operations.BookAudit;
+import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Proposal.Details;
-import dev.refundfence.store.review.Proposal.Grounds;
+import dev.refundfence.store.review.Proposal.Justification;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
-import dev.refundfence.store.review.Resolutions.Manner;
+import dev.refundfence.store.review.Resolutions.DecisionMode;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import java.util.List;
 import java.util.UUID;
@@ -70,7 +70,7 @@ public record ReviewFixture(StoreFixture store) {
 
     /** Stores the provider's report of a dispute of 15.00 EUR. */
     public void dispute(String payment, Dispute.Status status) {
-        var at = new Payment.At(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + payment);
+        var at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-" + payment);
         var dispute =
                 new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, new Money(1_500, "EUR"), null);
         new EvidenceInbox(store.transactions).store(Reports.webhooks(at.provider(), at.account(), false), dispute);
@@ -81,7 +81,7 @@ public record ReviewFixture(StoreFixture store) {
         var refund = new ReportedRefund(id, List.of("debit-" + payment), amount, ReportedRefund.Status.SUCCEEDED);
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
-                new ProviderEvent.About(key, id),
+                new ProviderEvent.RefundRef(key, id),
                 order -> refund.outcome(),
                 new Reply("succeeded", amount, "{}"),
                 refund);
@@ -89,15 +89,15 @@ public record ReviewFixture(StoreFixture store) {
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);
     }
 
-    public Standing standing(String payment) {
-        return store.resolutions.standing(new Subject.OfPayment(StoreFixture.SHOP, payment));
+    public ReviewState standing(String payment) {
+        return store.resolutions.reviewState(new Subject.OfPayment(StoreFixture.SHOP, payment));
     }
 
     /** A proposal on the subject as it stands now. */
     public Proposal proposal(Subject subject, Resolution resolution, Details details, String operator) {
-        String version = store.resolutions.standing(subject).version();
+        String version = store.resolutions.reviewState(subject).version();
         return new Proposal(
-                subject, version, resolution, details, new Grounds("the dashboard", "seen there"), operator);
+                subject, version, resolution, details, new Justification("the dashboard", "seen there"), operator);
     }
 
     public Proposal proposal(String payment, Resolution resolution, Details details) {
@@ -111,7 +111,7 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     public ResolutionAnswer propose(Proposal proposal) {
-        return store.resolutions.propose(proposal, Manner.SINGLY);
+        return store.resolutions.propose(proposal, DecisionMode.SINGLE);
     }
 
     /** Submits a proposal that must wait for its approval, and returns its id. */
@@ -137,12 +137,12 @@ public record ReviewFixture(StoreFixture store) {
     }
 
     public List<OpenReview> listed() {
-        return new WorkList(store.transactions).decidable(null, null, null, Reviews.LONGEST_PAGE);
+        return new WorkList(store.transactions).decidable(null, null, null, Reviews.MAX_PAGE_SIZE);
     }
 
     /** The reasons of all that is listed, after a check that our records add up. */
     public List<String> reasons() {
-        assertThat(new BookAudit(store.transactions).differences()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
         return listed().stream().map(OpenReview::reason).toList();
     }
 }

@@ -225,10 +225,10 @@ class ReviewsTest {
 
     @Test
     void evidence_about_an_unknown_refund_is_an_orphan() {
-        String words = "x".repeat(Reviews.LONGEST_PAYLOAD + 1);
+        String words = "x".repeat(Reviews.MAX_PAYLOAD_LENGTH + 1);
         ProviderEvent event = new ProviderEvent(
                 "stranger-" + UUID.randomUUID(),
-                new ProviderEvent.About("not-ours", null),
+                new ProviderEvent.RefundRef("not-ours", null),
                 order -> new Succeeded("never asked"),
                 new Reply("OK", null, words));
         InboxAnswer.Unmatched told = (InboxAnswer.Unmatched) new EvidenceInbox(store.transactions)
@@ -237,7 +237,7 @@ class ReviewsTest {
                 .singleElement()
                 .satisfies(orphan -> {
                     assertThat(orphan.providerKey()).isEqualTo("not-ours");
-                    assertThat(orphan.payload()).hasSize(Reviews.LONGEST_PAYLOAD);
+                    assertThat(orphan.payload()).hasSize(Reviews.MAX_PAYLOAD_LENGTH);
                 });
         assertThat(reviews.orphans(told.observationId(), 10).items()).isEmpty();
     }
@@ -247,6 +247,6 @@ class ReviewsTest {
     }
 
     private List<OpenReview> all(String reason) {
-        return work.decidable(reason, null, null, Reviews.LONGEST_PAGE);
+        return work.decidable(reason, null, null, Reviews.MAX_PAGE_SIZE);
     }
 }

@@ -18,7 +18,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
-import dev.refundfence.store.review.Resolutions.Manner;
+import dev.refundfence.store.review.Resolutions.DecisionMode;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** An operator's send_again after declines, at a provider that evaluates a declined request again. */
 @Tag("service")
 class SendAgainTest {
-    private static final ProviderContract CONTRACT = StripeContract.USUAL.with(StoreFixture.CONTRACT.terms());
+    private static final ProviderContract CONTRACT = StripeContract.DEFAULT.with(StoreFixture.CONTRACT.capabilities());
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
@@ -43,13 +43,13 @@ class SendAgainTest {
         var resolutions = new Resolutions(
                 store.transactions,
                 provider -> contract,
-                query -> PaymentRead.NONE,
+                query -> PaymentRead.NOT_READ,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
         ResolutionAnswer answer =
-                resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), Manner.SINGLY);
+                resolutions.propose(store.proposal(review.jobId(), resolution, Details.NONE), DecisionMode.SINGLE);
         return answer instanceof AwaitingApproval(long id)
-                ? resolutions.approve(id, "send 15.00 EUR", "bob", Manner.SINGLY)
+                ? resolutions.approve(id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)
                 : answer;
     }
 
@@ -63,7 +63,7 @@ class SendAgainTest {
         assertThat(sendAgain(review, CONTRACT)).isInstanceOf(ResolutionAnswer.Applied.class);
 
         Fence unheard = store.claimed(review.jobId());
-        var read = new PaymentRead.Shown(new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.Refunds.EXPLAINED);
+        var read = new PaymentRead.Described(new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         assertThat(calls.begin(unheard, NextAction.SEND, read, 0, order -> "request"))
                 .isInstanceOf(BeginAnswer.Begun.class);
         ExpectedVersion again = store.toReview(unheard);

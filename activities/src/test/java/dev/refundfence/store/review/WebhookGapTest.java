@@ -15,9 +15,9 @@ import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.Holds;
-import dev.refundfence.store.operations.BookAudit;
-import dev.refundfence.store.operations.DatabaseWatch;
-import dev.refundfence.store.operations.ProviderControls.ProviderControl.By;
+import dev.refundfence.store.operations.ConsistencyCheck;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.Standstills;
 import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import java.util.List;
@@ -32,13 +32,13 @@ import org.junit.jupiter.api.Test;
 class WebhookGapTest {
 
     private static final ProviderContract UNREADABLE = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
-    private static final Proposal.Grounds GROUNDS = new Proposal.Grounds("ticket", "sent again");
+    private static final Proposal.Justification GROUNDS = new Proposal.Justification("ticket", "sent again");
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
     private final Transactions transactions = store.transactions;
-    private final DatabaseWatch watch = store.watch();
+    private final FailoverMonitor watch = store.watch();
     private final WebhookGaps gaps = new WebhookGaps(transactions, StoreFixture.STAFF);
     private final Holds holds = new Holds(transactions);
     private ProviderContract contract = UNREADABLE;
@@ -49,8 +49,8 @@ class WebhookGapTest {
         long first = heldRefund();
         long second = heldRefund();
 
-        assertThat(holds.liftLeftOver(10)).isEmpty();
-        assertThat(new BookAudit(transactions).webhookGaps()).containsExactly(LEDGER);
+        assertThat(holds.liftAfterFailover(10)).isEmpty();
+        assertThat(new ConsistencyCheck(transactions).webhookGaps()).containsExactly(LEDGER);
         assertThat(new Standstills(transactions, StoreFixture::account, () -> null)
                         .check()
                         .standstills())
@@ -58,10 +58,10 @@ class WebhookGapTest {
                 .containsExactly(Standstills.Cause.WEBHOOK_GAP);
         WebhookGaps.Proposed proposal = propose();
         assertThat(obstacle(approve(proposal, "ann"))).isEqualTo(Obstacle.OWN_RESOLUTION);
-        assertThat(holds.liftLeftOver(10)).isEmpty();
+        assertThat(holds.liftAfterFailover(10)).isEmpty();
 
         assertThat(approve(proposal, "bob")).isInstanceOf(ResolutionAnswer.Applied.class);
-        assertThat(holds.liftLeftOver(10)).containsExactly(first, second);
+        assertThat(holds.liftAfterFailover(10)).containsExactly(first, second);
         assertThat(List.of(send(first), send(second))).containsOnly("begun");
     }
 
@@ -111,7 +111,7 @@ class WebhookGapTest {
 
     @Test
     void a_provider_that_lists_only_refunds_waits_because_its_callers_reports_of_disputes_may_be_lost() {
-        contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.by(ProviderContract.Way.LIST_BY_PAYMENT));
+        contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.by(ProviderContract.LookupWay.LIST_BY_PAYMENT));
         failOver("31 DAY");
 
         assertThat(send(store.accepted())).isEqualTo("webhook_gap");
@@ -133,8 +133,8 @@ class WebhookGapTest {
     private void failOver(String ago) {
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new By("ann", "the replica was behind"), true);
-        store.rows.execute(Stream.of("lost_from", "lost_until", "old_before", "doubt_until")
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
+        store.rows.execute(Stream.of("lost_from", "lost_until", "cancels_lost_until", "doubt_until")
                 .map(column -> column + " = " + column + " - INTERVAL " + ago)
                 .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
     }
@@ -151,7 +151,7 @@ class WebhookGapTest {
         Fence fence = store.claimed(job);
         BeginAnswer answer = new FencedCalls(
                         transactions, any -> contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN)
-                .begin(fence, NextAction.SEND, PaymentRead.NONE, 0, order -> "request");
+                .begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request");
         if (answer instanceof BeginAnswer.Refused refused) {
             new FencedWrites(transactions, "worker", any -> contract).write(fence);
             return refused.reason().word();
@@ -167,7 +167,7 @@ class WebhookGapTest {
     }
 
     private ResolutionAnswer approve(WebhookGaps.Proposed proposal, String approver) {
-        return store.resolutions.approve(proposal.id(), proposal.effect(), approver, Resolutions.Manner.SINGLY);
+        return store.resolutions.approve(proposal.id(), proposal.effect(), approver, Resolutions.DecisionMode.SINGLE);
     }
 
     private static Obstacle obstacle(ResolutionAnswer answer) {

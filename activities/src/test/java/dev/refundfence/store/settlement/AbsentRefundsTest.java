@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.settlement.SettlementFile.Content;
@@ -22,13 +22,13 @@ class AbsentRefundsTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @ParameterizedTest
-    @CsvSource({"re_, 1", ShownRefund.LOCAL + ", 0"})
+    @CsvSource({"re_, 1", ParsedRefund.LOCAL_ID_PREFIX + ", 0"})
     void refund_without_an_id_at_its_provider_is_missing_from_no_file(String prefix, int missing) {
         Fence fence = store.sending();
         String id = prefix + store.rows.job(fence.jobId()).getProviderKey();
         store.conclude(fence, NextAction.SEND, new Succeeded(id));
 
-        var absent = store.transactions.read(sql -> new AbsentRefunds(store.transactions, ACCOUNT).of(sql, id));
+        var absent = store.transactions.read(sql -> new AbsentRefunds(store.transactions, ACCOUNT).ofRefund(sql, id));
 
         assertThat(store.rows.job(fence.jobId()).getProviderRefundId()).isEqualTo(id);
         assertThat(absent).hasSize(missing);

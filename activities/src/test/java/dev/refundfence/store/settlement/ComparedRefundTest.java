@@ -28,7 +28,7 @@ class ComparedRefundTest {
         List<SettlementLine> lines = Stream.of(statuses)
                 .map(status -> new SettlementLine(1, null, "re_1", AMOUNT, status, List.of(), "", false, null))
                 .toList();
-        var booked = new Books.Refund(
+        var booked = new RecordMatcher.Refund(
                 new Statement.InBooks("shop", "refund-1", "pay-1", "succeeded", AMOUNT), "re_2", Instant.EPOCH);
         return new ComparedRefund(lines, lines, booked, null);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} or
  *     {@code cancelled}
- * @param pause why the batch is paused; null if it is not
+ * @param pauseReason why the batch is paused; null if it is not
  * @param needsApproval true if an approver must start the batch, false if the caller may
  * @param digest identifies the preview, and must be passed to {@link BatchClient#start}; null until the batch is
  *     checked
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Batch(
         long id,
         String state,
-        @Nullable String pause,
+        @Nullable String pauseReason,
         boolean needsApproval,
         @Nullable String digest,
         List<Total> totals,
@@ -36,8 +36,8 @@ public record Batch(
     public record Total(String provider, long lines, Money amount) {}
 
     static Batch fromJson(String json) {
-        Fields fields = Fields.parse(json);
-        Fields preview = fields.object("preview");
+        JsonFields fields = JsonFields.parse(json);
+        JsonFields preview = fields.object("preview");
         return new Batch(
                 fields.integer("id"),
                 fields.text("state"),

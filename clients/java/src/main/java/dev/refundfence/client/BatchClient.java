@@ -34,13 +34,13 @@ public final class BatchClient {
     }
 
     /** The result of a call. */
-    public sealed interface Answer {}
+    public sealed interface Result {}
 
     /** The call has taken effect, now or earlier. */
-    public record Done(Batch batch) implements Answer {}
+    public record Done(Batch batch) implements Result {}
 
     /** Nothing was changed. {@code code} is one of docs/reference/errors.md, and {@code detail} names the fix. */
-    public record Refused(String code, String detail) implements Answer {}
+    public record Refused(String code, String detail) implements Result {}
 
     /**
      * Streams the file to the service, which checks it in the background and pays nothing before {@link #start}. The same bytes again give
@@ -49,7 +49,7 @@ public final class BatchClient {
      * @param timeout for the upload and for storing its lines, retries included
      * @throws IOException if the file cannot be read
      */
-    public Answer upload(Path file, Duration timeout) throws IOException {
+    public Result upload(Path file, Duration timeout) throws IOException {
         byte[] sha256;
         try (var bytes = new DigestInputStream(Files.newInputStream(file), Sha256.newDigest())) {
             bytes.transferTo(OutputStream.nullOutputStream());
@@ -65,27 +65,27 @@ public final class BatchClient {
     }
 
     /** Reads the batch with its preview and its progress. Another caller's batch is refused as {@code not_found}. */
-    public Answer status(long id) {
+    public Result status(long id) {
         return answer(http.call("GET", BATCHES + "/" + id, null, NO_BODY));
     }
 
     /** Starts to pay a checked batch. {@code digest}: the {@link Batch#digest} that came with the preview. */
-    public Answer start(long id, String digest) {
+    public Result start(long id, String digest) {
         return command(id, "start", HttpRefundClient.json(Collections.singletonMap("digest", digest)));
     }
 
     /** Stops every send that has not begun. */
-    public Answer pause(long id) {
+    public Result pause(long id) {
         return command(id, "pause", NO_BODY);
     }
 
     /** Ends a pause. A pause that only an operator may end is refused. */
-    public Answer resume(long id) {
+    public Result resume(long id) {
         return command(id, "resume", NO_BODY);
     }
 
     /** Cancels every line whose send has not begun. */
-    public Answer cancel(long id) {
+    public Result cancel(long id) {
         return command(id, "cancel", NO_BODY);
     }
 
@@ -96,8 +96,8 @@ public final class BatchClient {
      *
      * @throws IOException if the file's folder cannot be written
      */
-    public Answer saveResult(long id, Path file, Duration timeout) throws IOException {
-        Answer before = status(id);
+    public Result saveResult(long id, Path file, Duration timeout) throws IOException {
+        Result before = status(id);
         Path part = Files.write(file.resolveSibling(file.getFileName() + ".part"), NO_BODY);
         try {
             Reply reply = http.call(
@@ -119,11 +119,11 @@ public final class BatchClient {
         }
     }
 
-    private Answer command(long id, String name, byte[] body) {
+    private Result command(long id, String name, byte[] body) {
         return answer(http.call("POST", BATCHES + "/" + id + "/" + name, null, body));
     }
 
-    private static Answer answer(Reply reply) {
+    private static Result answer(Reply reply) {
         if (!reply.code().isEmpty()) {
             return new Refused(reply.code(), reply.detail());
         }

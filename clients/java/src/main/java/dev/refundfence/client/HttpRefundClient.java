@@ -74,7 +74,7 @@ public final class HttpRefundClient implements RefundClient {
     public Registration register(NewPayment payment) {
         Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, json(body(payment)));
         if (reply.isSuccessFor("payment_id", payment.paymentId())) {
-            return reply.status() == 201 ? new Registration.Registered() : new Registration.Same();
+            return reply.status() == 201 ? new Registration.Registered() : new Registration.AlreadyRegistered();
         }
         return Registration.ofRefusal(reply.requireRefusalCode(), reply.detail());
     }
@@ -122,7 +122,7 @@ public final class HttpRefundClient implements RefundClient {
 
     @Override
     public Optional<Refund> status(String key) {
-        Fields.requireValidId("key", key);
+        JsonFields.requireValidId("key", key);
         Reply reply = call("GET", REFUNDS + "/" + key, null, new byte[0]);
         if (reply.code().equals("not_found")) {
             return Optional.empty();
@@ -139,7 +139,7 @@ public final class HttpRefundClient implements RefundClient {
 
     @Override
     public Cancellation cancel(String key) {
-        Fields.requireValidId("key", key);
+        JsonFields.requireValidId("key", key);
         Reply reply = call("POST", REFUNDS + "/" + key + "/cancel", null, new byte[0]);
         if (reply.isSuccessFor("operation_key", key)) {
             return Cancellation.CANCELLED;
@@ -296,7 +296,7 @@ public final class HttpRefundClient implements RefundClient {
 
         private String field(String name) {
             try {
-                return Objects.requireNonNullElse(Fields.parse(body).optionalText(name), "");
+                return Objects.requireNonNullElse(JsonFields.parse(body).optionalText(name), "");
             } catch (IllegalArgumentException noJson) {
                 return "";
             }

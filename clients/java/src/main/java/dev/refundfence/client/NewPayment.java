@@ -26,11 +26,11 @@ public record NewPayment(
 
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed id or amount. */
     public NewPayment {
-        Fields.requireValidId("paymentId", paymentId);
+        JsonFields.requireValidId("paymentId", paymentId);
         Objects.requireNonNull(provider, "provider");
         Objects.requireNonNull(providerPaymentId, "providerPaymentId");
         if (captured != null) {
-            Fields.requireAmount("captured", captured);
+            JsonFields.requireAmount("captured", captured);
         }
         earlierRefunds = List.copyOf(earlierRefunds);
     }

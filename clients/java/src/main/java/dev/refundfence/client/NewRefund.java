@@ -33,9 +33,9 @@ public record NewRefund(
 
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed value. */
     public NewRefund {
-        Fields.requireValidId("key", key);
-        Fields.requireValidId("paymentId", paymentId);
-        Fields.requireAmount("amount", amount);
+        JsonFields.requireValidId("key", key);
+        JsonFields.requireValidId("paymentId", paymentId);
+        JsonFields.requireAmount("amount", amount);
         if (reason != null && reason.length() > MAX_REASON) {
             throw new IllegalArgumentException(
                     "reason must have at most " + MAX_REASON + " characters; it has " + reason.length());
@@ -76,7 +76,7 @@ public record NewRefund(
     }
 
     /** Whether {@code other} has the same payment and amount, so that under the same key it is a repeat. */
-    public boolean hasTermsOf(NewRefund other) {
+    public boolean hasSamePaymentAndAmount(NewRefund other) {
         return paymentId.equals(other.paymentId)
                 && amount.equals(other.amount)
                 && (payment == null || other.payment == null || payment.isSameAtProviderAs(other.payment));

@@ -7,16 +7,16 @@ public final class NoAnswerException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private final String what;
+    private final String reason;
 
     /** {@code what} says what happened instead of an answer, such as "HTTP 502". */
     public NoAnswerException(String what, @Nullable Throwable cause) {
         super(what + "; the call may have taken effect, so repeat it with the same key", cause);
-        this.what = what;
+        this.reason = what;
     }
 
     /** The message without its advice to repeat the call. */
-    public String what() {
-        return what;
+    public String reason() {
+        return reason;
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a refund. Immutable.
  *
- * @param order what was requested, with the reason, metadata and {@code bulk} of the first request. Its {@code payment}
+ * @param request what was requested, with the reason, metadata and {@code bulk} of the first request. Its {@code payment}
  *     is always null. Its {@code paymentId} is the id under which the service has stored the payment, which may differ
  *     from the id of a payment that the request carried
  * @param moved what the customer got if the refund has succeeded, and otherwise null. It differs from the requested
@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the provider's id of the refund; null while none is known
  * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is
  *     no code
- * @param waitsFor why the refund is still open, for display only; null if it is closed or no reason is known
+ * @param waitReason why the refund is still open, for display only; null if it is closed or no reason is known
  */
 public record Refund(
-        NewRefund order,
+        NewRefund request,
         State state,
         @Nullable Money moved,
         @Nullable String providerRefundId,
         @Nullable String failureCode,
-        @Nullable String waitsFor) {
+        @Nullable String waitReason) {
 
     /** Where a refund stands. A closed state can still be followed by another closed one (docs/how-to/events.md). */
     public enum State {
@@ -48,7 +48,7 @@ public record Refund(
         UNKNOWN;
 
         /** Parses the API's name of a state, such as {@code manual_review}; {@link #UNKNOWN} for any other name. */
-        public static State of(String word) {
+        public static State fromName(String word) {
             return Arrays.stream(values())
                     .filter(state -> state.name().equalsIgnoreCase(word))
                     .findAny()
@@ -66,7 +66,7 @@ public record Refund(
 
     /** The refund's key. */
     public String key() {
-        return order.key();
+        return request.key();
     }
 
     /**
@@ -75,10 +75,10 @@ public record Refund(
      * @throws IllegalArgumentException if it is no such document
      */
     public static Refund fromJson(String json) {
-        Fields fields = Fields.parse(json);
+        JsonFields fields = JsonFields.parse(json);
         String currency = fields.text("currency");
         String failureCode = fields.optionalText("failure_code");
-        State state = State.of(fields.text("state"));
+        State state = State.fromName(fields.text("state"));
         // The API reports a refund that was paid by a bank transfer as failed or returned. A caller that saw only that
         // state might pay the customer again.
         if ((state == State.FAILED || state == State.RETURNED) && "paid_another_way".equals(failureCode)) {

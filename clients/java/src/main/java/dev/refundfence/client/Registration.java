@@ -7,7 +7,7 @@ public sealed interface Registration {
     record Registered() implements Registration {}
 
     /** The payment was registered before. A higher amount and further earlier refunds have been added to it. */
-    record Same() implements Registration {}
+    record AlreadyRegistered() implements Registration {}
 
     /**
      * Nothing was stored. Request no refund of this payment until the registration is corrected: after

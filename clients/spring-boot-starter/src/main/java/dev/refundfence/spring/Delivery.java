@@ -66,7 +66,7 @@ final class Delivery {
             credentialsError = refused.getMessage();
             LOG.error("No refund can be requested: {}", refused.getMessage());
         } catch (NoAnswerException noAnswer) {
-            LOG.warn("The refund service cannot be reached: {}", noAnswer.what());
+            LOG.warn("The refund service cannot be reached: {}", noAnswer.reason());
         }
         return false;
     }
@@ -76,7 +76,7 @@ final class Delivery {
             if (claim.kind().equals(Outbox.PAYMENT)) {
                 register(claim);
             } else {
-                advanceRefund(claim, Orders.refund(claim.body()));
+                advanceRefund(claim, OutboxJson.refund(claim.body()));
             }
         } catch (CredentialsRefusedException refused) {
             if (credentialsError == null) {
@@ -85,7 +85,7 @@ final class Delivery {
             credentialsError = refused.getMessage();
             handleNoAnswer(claim, "the signature is refused");
         } catch (NoAnswerException noAnswer) {
-            handleNoAnswer(claim, noAnswer.what());
+            handleNoAnswer(claim, noAnswer.reason());
         } catch (RuntimeException | Error e) {
             LOG.error("{} failed, and is tried again", claim.label(), e);
             // Only the exception's type is stored, because the message of a listener's exception may hold personal
@@ -95,7 +95,7 @@ final class Delivery {
     }
 
     private void register(Claim claim) {
-        Registration answer = client.register(Orders.payment(claim.body()));
+        Registration answer = client.register(OutboxJson.payment(claim.body()));
         credentialsError = null;
         if (answer instanceof Registration.Refused refused) {
             retryAsRefused(claim, refused.code() + ": " + refused.message());
@@ -160,10 +160,10 @@ final class Delivery {
                 || answer instanceof Acceptance.AlreadyAccepted
                 || (answer instanceof Acceptance.Refused refused
                         && refused.code().equals(stored.failureCode()));
-        return stored.order().hasTermsOf(order)
+        return stored.request().hasSamePaymentAndAmount(order)
                 || (order.payment() != null
                         && isStored
-                        && stored.order().amount().equals(order.amount()));
+                        && stored.request().amount().equals(order.amount()));
     }
 
     private Optional<Refund> status(String key) {

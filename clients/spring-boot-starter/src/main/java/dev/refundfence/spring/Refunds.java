@@ -45,7 +45,7 @@ public final class Refunds {
         List<Outbox.PaymentRow> before = outbox.paymentRows(payment.paymentId());
         boolean allRefused = before.stream().allMatch(Outbox.PaymentRow::refused);
         for (Outbox.PaymentRow row : before) {
-            NewPayment other = Orders.payment(row.body());
+            NewPayment other = OutboxJson.payment(row.body());
             boolean isSame = other.isSameAtProviderAs(payment);
             if (!row.refused() && !isSame) {
                 throw new KeyReusedException("payment " + payment.paymentId() + " is already registered as " + other);
@@ -56,7 +56,7 @@ public final class Refunds {
         }
         // The row's name is a hash of its body, so each different registration of a payment gets its own row and none
         // overwrites another. Refund Fence accepts them in any order.
-        String body = Orders.json(payment);
+        String body = OutboxJson.json(payment);
         add(
                 Outbox.PAYMENT,
                 UUID.nameUUIDFromBytes(body.getBytes(StandardCharsets.UTF_8)).toString(),
@@ -86,8 +86,8 @@ public final class Refunds {
      * @throws KeyReusedException if the key was used for another payment or amount
      */
     public void request(NewRefund refund) {
-        NewRefund stored = Orders.refund(add(Outbox.REFUND, refund.key(), refund.paymentId(), Orders.json(refund)));
-        if (!stored.hasTermsOf(refund)) {
+        NewRefund stored = OutboxJson.refund(add(Outbox.REFUND, refund.key(), refund.paymentId(), OutboxJson.json(refund)));
+        if (!stored.hasSamePaymentAndAmount(refund)) {
             throw new KeyReusedException(
                     "this is " + refund + ", but its key already names " + stored + ", which may be paid");
         }

@@ -201,7 +201,7 @@ abstract class OutboxSuite {
     @Test
     void refunds_wait_visibly_while_the_service_is_down_and_a_lost_reply_pays_once() {
         relay.drain();
-        service.goDown(true);
+        service.setServiceDown(true);
         request("one", 30);
         request("two", 20);
         relay.drain();
@@ -210,14 +210,14 @@ abstract class OutboxSuite {
         assertThat(meters.get("refund.outbox.waiting").gauge().value()).isEqualTo(2);
         assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
 
-        service.goDown(false);
+        service.setServiceDown(false);
         service.loseNextReply();
         relay.drain();
         relay.drain();
 
         assertThat(service.paid()).hasSize(2);
         assertThat(heard()).containsExactlyInAnyOrder("one SUCCEEDED", "two SUCCEEDED");
-        service.goDown(true);
+        service.setServiceDown(true);
         relay.drain();
         assertThat(meters.get("refund.outbox.waiting").gauge().value())
                 .as("paid refunds do not wait")
@@ -246,7 +246,7 @@ abstract class OutboxSuite {
         assertThat(heard()).isEmpty();
 
         for (Consumer<String> change :
-                List.<Consumer<String>>of(service::succeed, service::comeBack, service::payAnotherWay)) {
+                List.<Consumer<String>>of(service::succeed, service::returnRefund, service::payAnotherWay)) {
             change.accept("one");
             relay.drain();
         }
@@ -322,12 +322,12 @@ abstract class OutboxSuite {
             refunds.register(new NewPayment("pay", "stripe", "pi_1", euros(150)));
             refunds.register(PAYMENT);
         });
-        service.providerGoesDown(true);
+        service.setProviderDown(true);
         relay.drain();
         assertThat(heard()).isEmpty();
         assertThat(problems()).singleElement().asString().startsWith("payment pay: provider_unavailable");
 
-        service.providerGoesDown(false);
+        service.setProviderDown(false);
         relay.drain();
 
         assertThat(service.paid()).map(NewRefund::key).containsExactly("large");
@@ -359,11 +359,11 @@ abstract class OutboxSuite {
             refunds.request(new NewRefund("fits", byProvidersId, euros(30)));
             refunds.request(new NewRefund("too-much", byProvidersId, euros(101)));
         });
-        service.providerGoesDown(true);
+        service.setProviderDown(true);
         relay.drain();
         assertThat(problems()).hasSize(2).asString().contains("fits: provider_unavailable");
 
-        service.providerGoesDown(false);
+        service.setProviderDown(false);
         relay.drain();
 
         assertThat(service.paid()).containsExactly(new NewRefund("fits", "pay", euros(30)));
@@ -425,7 +425,7 @@ abstract class OutboxSuite {
                 .withReason("broken", Map.of("ticket", "7"))
                 .asBulk();
 
-        assertThat(Orders.refund(Orders.json(order)))
+        assertThat(OutboxJson.refund(OutboxJson.json(order)))
                 .isEqualTo(order)
                 .extracting(NewRefund::payment)
                 .isEqualTo(payment);
@@ -540,7 +540,7 @@ abstract class OutboxSuite {
             assertThat(calls.take().state()).isEqualTo(Refund.State.SUCCEEDED);
             // So that only the event can cause the next read.
             jdbc.update("UPDATE refund_outbox SET due_at = NULL");
-            service.comeBack("one");
+            service.returnRefund("one");
 
             assertThat(post(other, "whsec_" + "B".repeat(32))).isEqualTo(401);
             assertThat(post(other, EVENTS_SECRET)).isEqualTo(204);

@@ -204,7 +204,7 @@ final class BatchRun {
         }
     }
 
-    private static Batch requireBatch(BatchClient.Answer answer) throws IOException {
+    private static Batch requireBatch(BatchClient.Result answer) throws IOException {
         return switch (answer) {
             case BatchClient.Done(Batch batch) -> batch;
             case BatchClient.Refused refused -> throw new IOException("the batch was refused: " + refused);

@@ -68,7 +68,7 @@ final class Contender {
         environment.put("MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
         environment.put(
                 "TEMPORAL_ADDRESS", temporal.map(server -> server.address).orElse(""));
-        environment.put("REFUNDS_DB_URL", schema.url().replace(servers.mysql.where(), servers.databaseAddress));
+        environment.put("REFUNDS_DB_URL", schema.url().replace(servers.mysql.hostAndPort(), servers.databaseAddress));
         // Each contender logs in as the schema's owner, so that it can create its tables when it starts.
         environment.put("REFUNDS_DB_USER", schema.migrationUser());
         environment.put("REFUNDS_DB_PASSWORD", schema.migrationPassword());
@@ -84,7 +84,7 @@ final class Contender {
         own.put("SERVER_PORT", "" + port);
         own.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
         Path log = SharedServers.LOGS.resolve(design + "/" + name + ".log");
-        var instance = new Instance(progress, new Instance.Recipe("" + design, javaArguments, own, port, healthPort, log));
+        var instance = new Instance(progress, new Instance.LaunchSpec("" + design, javaArguments, own, port, healthPort, log));
         instance.launch();
         return instance;
     }

@@ -3,7 +3,7 @@ package dev.refundfence.benchmark;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.refundfence.standin.Reply;
 import dev.refundfence.standin.Request;
-import dev.refundfence.standin.StandIn.Breach;
+import dev.refundfence.standin.StandIn.ContractViolation;
 import dev.refundfence.standin.StandInStripe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +37,7 @@ final class CountingStripe implements AutoCloseable {
     private final Map<String, Integer> timesPaid = new ConcurrentHashMap<>();
 
     CountingStripe() throws IOException {
-        stripe.commit(Breach.IGNORES_KEYS);
+        stripe.violate(ContractViolation.IGNORES_KEYS);
         stripe.observe(this::recordAndDelay);
     }
 
@@ -76,7 +76,7 @@ final class CountingStripe implements AutoCloseable {
 
     /** The bank returns this payment's refund. Returns when the application has acknowledged the webhook. */
     void returnRefund(String payment, String applicationUrl) throws Exception {
-        stripe.giveBack(payment);
+        stripe.returnRefunds(payment);
         String event = stripe.event("evt_" + payment, "refund.failed", payment);
         URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
         Wait.until("a webhook is acknowledged", 1000, () -> stripe.signed(event).postTo(webhooks, receiver) / 100 == 2);

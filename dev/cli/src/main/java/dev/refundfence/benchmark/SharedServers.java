@@ -42,12 +42,12 @@ final class SharedServers {
         progress.say("starting; logs in " + LOGS);
         Duration databaseDelay = Duration.ofMillis(options.databaseDelay);
         mysql = DatabaseServer.start(progress, DatabaseOptions.durable(folder));
-        mysqlProcess = Cpu.serverAt(mysql.where());
+        mysqlProcess = Cpu.serverAt(mysql.hostAndPort());
         database = new BenchDatabase(mysql.connectAsAdministrator());
         databaseAddress = databaseDelay.isZero()
-                ? mysql.where()
+                ? mysql.hostAndPort()
                 : "127.0.0.1:"
-                        + new Router(Integer.parseInt(mysql.where().replaceFirst(".*:", "")), databaseDelay).port();
+                        + new Router(Integer.parseInt(mysql.hostAndPort().replaceFirst(".*:", "")), databaseDelay).port();
         BenchHttp.serve(providerPort, provider::handle);
     }
 

@@ -96,7 +96,7 @@ final class ApplicationTables implements AutoCloseable {
      */
     void useUpRateLimit(String provider, Duration time) {
         jdbc.update(
-                "UPDATE provider_rate_limits SET paid_until = UTC_TIMESTAMP(6) + INTERVAL ? SECOND WHERE provider = ?",
+                "UPDATE provider_rate_limits SET permits_used_until = UTC_TIMESTAMP(6) + INTERVAL ? SECOND WHERE provider = ?",
                 time.toSeconds(),
                 provider);
     }

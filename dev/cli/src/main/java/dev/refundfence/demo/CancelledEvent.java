@@ -84,7 +84,7 @@ final class CancelledEvent implements AutoCloseable {
         }
         if (isBalanceEmpty) {
             refusedForFunds.add(payment);
-            stripe.lackFunds(payment);
+            stripe.simulateLowBalance(payment);
         }
         requests++;
         if (lostReplies < requests / LOSE_EVERY_NTH_REPLY) {
@@ -169,8 +169,8 @@ final class CancelledEvent implements AutoCloseable {
             atProvider = moved.stream().reduce(atProvider, RefundTotal::plusRefund, RefundTotal::plus);
             paidTwice += Math.max(0, moved.size() - 1);
             if (line != null && line.text("outcome").equals("paid")) {
-                inFile = inFile.plusRefund(line.whole("amount_minor"));
-                boolean agrees = moved.equals(List.of(line.whole("amount_minor")))
+                inFile = inFile.plusRefund(line.minorUnits("amount_minor"));
+                boolean agrees = moved.equals(List.of(line.minorUnits("amount_minor")))
                         && stripe.refundIds(TICKET_PREFIX + number).equals(List.of(line.text("provider_refund_id")));
                 differences += agrees ? 0 : 1;
             } else if (line == null || !moved.isEmpty()) {

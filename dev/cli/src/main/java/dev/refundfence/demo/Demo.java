@@ -1,7 +1,7 @@
 package dev.refundfence.demo;
 
 import dev.refundfence.app.cli.ExitStatus;
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Folders;
@@ -97,7 +97,7 @@ final class Demo implements Callable<Integer> {
         if (mass && !List.of(LEDGER, "stripe").contains(provider)) {
             throw new IllegalArgumentException("--mass runs only at the fake Stripe; leave out --provider");
         }
-        return run(System.out, keep) ? ExitStatus.DONE : ExitStatus.WRONG;
+        return run(System.out, keep) ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
     private int refundCount() {
@@ -129,7 +129,7 @@ final class Demo implements Callable<Integer> {
         long started = System.nanoTime();
         Path folder = plan.folder();
         boolean clean;
-        try (Stack stack = Stack.start(Progress.to(out), plan, DatabaseStart::migrate)) {
+        try (Stack stack = Stack.start(Progress.to(out), plan, DatabaseStartup::migrate)) {
             clean = script.play(stack);
             out.printf(
                     Locale.ROOT,
@@ -163,7 +163,7 @@ final class Demo implements Callable<Integer> {
     static StackPlan plan(Path folder) {
         // The lease and the admission time-out are short, so that the restarted application takes over the refunds in
         // flight within seconds of the kill.
-        return StackPlan.passing(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
+        return StackPlan.temporary(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 
     private boolean runMassDemo(CancelledEvent event, Stack stack, Path folder, PrintStream out)

@@ -134,7 +134,7 @@ final class DemoOperators {
      */
     void proposeBooking(RefundOrder order) {
         RefundKey key = new RefundKey(new Scope(order.scope()), new OperationKey(order.operationKey()));
-        String refundId = ProviderKey.of(key, ProviderKey.MAX_LENGTH).value();
+        String refundId = ProviderKey.derive(key, ProviderKey.MAX_LENGTH).value();
         Map<String, Object> resolution = Map.of(
                 "resolution", "confirm_succeeded",
                 "provider_refund_id", refundId,

@@ -1,6 +1,6 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.cli.Bar;
+import dev.refundfence.app.cli.ProgressDisplay;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.Registration;
@@ -146,10 +146,10 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         DemoOperators reviewer = new DemoOperators(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
-        try (Bar bar = new Bar("closing", accepted.size())) {
+        try (ProgressDisplay bar = new ProgressDisplay("closing", accepted.size())) {
             while (System.nanoTime() < deadline) {
                 Map<String, Long> states = records.refundsByState();
-                bar.reach(accepted.size() - Report.undecided(states));
+                bar.stepTo(accepted.size() - Report.undecided(states));
                 // A refund whose reply was lost and that was returned before its look-up is never booked: it ends as
                 // failed.
                 if (Report.undecided(states) == 0 && records.failedOrReturned() >= returned) {

@@ -20,16 +20,16 @@ final class Down implements Callable<Integer> {
         Optional<StackState> running = StackState.findRunning(LocalStack.folder());
         if (running.isEmpty()) {
             progress.say("no stack is running (looked in " + LocalStack.folder() + ")");
-            return ExitStatus.DONE;
+            return ExitStatus.SUCCESS;
         }
         progress.say("stopping application, ledger, Temporal, database (process "
                 + running.get().pid() + ")");
         if (running.get().stop(LocalStack.folder())) {
             progress.say("stopped");
-            return ExitStatus.DONE;
+            return ExitStatus.SUCCESS;
         }
         progress.say(
                 "it has not ended after 2 minutes: see " + LocalStack.folder().resolve("stack.log"));
-        return ExitStatus.WRONG;
+        return ExitStatus.FAILURE;
     }
 }

@@ -41,7 +41,7 @@ final class ExampleFile {
                         line.text("payment_id"),
                         line.text("provider"),
                         line.text("provider_payment_id"),
-                        line.whole("captured_minor"),
+                        line.minorUnits("captured_minor"),
                         line.text("currency")))
                 .distinct()
                 .sorted(Comparator.comparing(ShopPayment::paymentId))
@@ -55,7 +55,7 @@ final class ExampleFile {
                         scope,
                         line.text("operation_key"),
                         line.text("payment_id"),
-                        line.whole("amount_minor"),
+                        line.minorUnits("amount_minor"),
                         line.text("currency"),
                         line.text("reason"),
                         null))

@@ -79,7 +79,7 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, Pri
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
         ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);
         Fence fence = Objects.requireNonNull(claim.fence());
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NONE, 0, provider::render);
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, provider::render);
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
         }
@@ -99,9 +99,9 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, Pri
                 "  Worker B takes over, and asks the ledger before it sends anything (%s).%n",
                 String.join("; ", records.calls(ID)));
 
-        FencedCalls.Stored stored =
+        FencedCalls.StoreOutcome stored =
                 calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.reply()));
-        boolean kept = stored == FencedCalls.Stored.LATE;
+        boolean kept = stored == FencedCalls.StoreOutcome.LATE;
         out.printf("  A wakes, and stores its reply: %s.%n", kept ? "kept as evidence" : stored);
         WriteAnswer written = new FencedWrites(database, "A", any -> provider.contract()).write(fence);
         boolean refused = written.result() == WriteAnswer.Result.SUPERSEDED;

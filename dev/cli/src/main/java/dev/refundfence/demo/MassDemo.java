@@ -1,6 +1,6 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.cli.Bar;
+import dev.refundfence.app.cli.ProgressDisplay;
 import dev.refundfence.demo.CancelledEvent.Comparison;
 import dev.refundfence.services.Stack;
 import java.io.IOException;
@@ -218,9 +218,9 @@ final class MassDemo {
     private void watchUntil(Predicate<Batch> isDone) {
         long movedAt = System.nanoTime();
         long singleAt = movedAt;
-        try (Bar bar = new Bar("paid", event.tickets)) {
+        try (ProgressDisplay bar = new ProgressDisplay("paid", event.tickets)) {
             Batch batch = readBatch();
-            bar.reach(batch.paid());
+            bar.stepTo(batch.paid());
             while (!isDone.test(batch)) {
                 if (batch.ended_at() != null || System.nanoTime() - movedAt > STALL_TIMEOUT.toNanos()) {
                     throw new IllegalStateException("the batch stands still: " + batch);
@@ -233,8 +233,8 @@ final class MassDemo {
                 Batch next = readBatch();
                 movedAt = next.equals(batch) ? movedAt : System.nanoTime();
                 batch = next;
-                bar.reach(batch.paid());
-                bar.say("(" + event.singles() + " single refunds beside them)");
+                bar.stepTo(batch.paid());
+                bar.setMessage("(" + event.singles() + " single refunds beside them)");
             }
         }
     }

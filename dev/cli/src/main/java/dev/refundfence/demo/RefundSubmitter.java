@@ -1,6 +1,6 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.app.cli.Bar;
+import dev.refundfence.app.cli.ProgressDisplay;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
@@ -77,7 +77,7 @@ final class RefundSubmitter implements AutoCloseable {
         AtomicInteger answered = new AtomicInteger();
         int halfWay = Math.max(1, orders.size() / 2);
         FutureTask<Object> atHalf = new FutureTask<>(Executors.callable(atHalfWay));
-        try (Bar bar = new Bar("asking", orders.size());
+        try (ProgressDisplay bar = new ProgressDisplay("asking", orders.size());
                 ExecutorService shop = Executors.newFixedThreadPool(THREADS);
                 ExecutorService aside = Executors.newSingleThreadExecutor()) {
             List<? extends Future<?>> asked = orders.stream()

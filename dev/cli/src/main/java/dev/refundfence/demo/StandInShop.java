@@ -195,7 +195,7 @@ final class StandInShop implements FaultyProvider, AutoCloseable {
             case "wrong_amount" -> standIn.injectFaults(payment, WRONG_AMOUNT);
             case "delay_after" -> standIn.beforeAnswering(payment, () -> LockSupport.parkNanos(time.toNanos()));
             case "hide" -> standIn.hideRefunds(payment, 1);
-            case "return" -> standIn.beforeAnswering(payment, () -> runAfter(time, () -> standIn.giveBack(payment)));
+            case "return" -> standIn.beforeAnswering(payment, () -> runAfter(time, () -> standIn.returnRefunds(payment)));
             default -> throw new IllegalArgumentException("the fake cannot inject the fault " + fault.spec());
         }
     }

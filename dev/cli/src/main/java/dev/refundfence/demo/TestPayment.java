@@ -64,7 +64,7 @@ final class TestPayment implements Callable<Integer> {
         if (!id.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,39}")) {
             throw new IllegalArgumentException("ID must be 1 to 40 letters, digits, dots, hyphens or underscores");
         }
-        Money captured = Money.typed(amount, currency);
+        Money captured = Money.parseMajorUnits(amount, currency);
         var payment = new NewPayment(id, "ledger", "wallet-" + id + "/" + id, captured);
         Map<String, String> addresses = StackState.findRunning(LocalStack.folder())
                 .orElseThrow(() -> new ServiceMissingException("no stack is running; start it with ./refunds up"))
@@ -88,7 +88,7 @@ final class TestPayment implements Callable<Integer> {
         System.out.printf(
                 "payment %s of %s is registered for caller %s, with provider ledger as %s%n",
                 id, captured, StackClient.SCOPE, payment.providerPaymentId());
-        return ExitStatus.DONE;
+        return ExitStatus.SUCCESS;
     }
 
     private List<Map<String, Object>> faults() {

@@ -2,7 +2,7 @@ package dev.refundfence.demo;
 
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.LocalStack;
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.DetachedStack;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.Ports;
@@ -58,7 +58,7 @@ final class Up implements Callable<Integer> {
             if (allInterfaces) {
                 throw new IllegalArgumentException("--all-interfaces changes no running stack: ./refunds down first");
             }
-            return ExitStatus.DONE;
+            return ExitStatus.SUCCESS;
         }
         return foreground ? runInForeground(progress) : runInBackground(progress);
     }
@@ -74,19 +74,19 @@ final class Up implements Callable<Integer> {
         print(state.addresses(), System.out);
         printLoginHints(progress);
         progress.say("./refunds down stops it");
-        return ExitStatus.DONE;
+        return ExitStatus.SUCCESS;
     }
 
     /** Runs until this process is terminated. The stack's shutdown hook then stops the services in order. */
     private int runInForeground(Progress progress) throws InterruptedException {
         StackPlan plan = StackPlan.persistent(LocalStack.folder());
         try (Stack stack = Stack.start(
-                progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStart::migrate)) {
+                progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStartup::migrate)) {
             LoginFile.saveCallerScript(LocalStack.folder(), stack);
             print(stack.addresses(), System.out);
             StackState.ofThisProcess(stack.addresses()).save(LocalStack.folder());
             new CountDownLatch(1).await();
-            return ExitStatus.DONE;
+            return ExitStatus.SUCCESS;
         }
     }
 
@@ -94,7 +94,7 @@ final class Up implements Callable<Integer> {
         progress.say("a caller needs REFUND_FENCE_URL, _SCOPE, and _SECRET or _BEARER_KEY. This loads them, and the"
                 + " operator's DESK_PASSWORD: . " + LoginFile.callerScript(LocalStack.folder()));
         progress.say(
-                "all logins are in " + LoginFile.of(LocalStack.folder()) + "; each start of the stack makes new ones");
+                "all logins are in " + LoginFile.path(LocalStack.folder()) + "; each start of the stack makes new ones");
         progress.say(
                 "./refunds test-payment order-1001 makes a payment to refund; docs/tutorial/first-refund.md goes on from there");
         progress.say("log in at the desk as 'operator'; to approve that operator's proposals, as 'second-operator'");

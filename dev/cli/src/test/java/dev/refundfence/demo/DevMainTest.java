@@ -35,7 +35,7 @@ class DevMainTest {
     @ParameterizedTest
     @ValueSource(strings = {"demo", "up", "down", "test-payment", "bench", "ledger"})
     void every_command_explains_itself_and_is_routed_here_by_the_launcher(String command) throws IOException {
-        assertThat(run(command, "--help")).isEqualTo(ExitStatus.DONE);
+        assertThat(run(command, "--help")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("refunds " + command);
         assertThat(Files.readAllLines(Folders.home().resolve("refunds")))
                 .anyMatch(line -> line.contains(" " + command + " |") && line.contains(") develop "));
@@ -43,7 +43,7 @@ class DevMainTest {
 
     @Test
     void nothing_to_stop_is_not_an_error() {
-        assertThat(run("down")).isEqualTo(ExitStatus.DONE);
+        assertThat(run("down")).isEqualTo(ExitStatus.SUCCESS);
     }
 
     @Test
@@ -59,7 +59,7 @@ class DevMainTest {
     void help_and_shell_completion_know_these_commands_and_the_production_ones() {
         assertThat(DevMain.commandLine().getSubcommands().keySet())
                 .startsWith("demo", "up", "down", "test-payment", "bench", "migrate", "serve", "ledger", "submit");
-        assertThat(run("generate-completion")).isEqualTo(ExitStatus.DONE);
+        assertThat(run("generate-completion")).isEqualTo(ExitStatus.SUCCESS);
         assertThat(out.toString()).contains("complete", "ledger", "serve");
     }
 

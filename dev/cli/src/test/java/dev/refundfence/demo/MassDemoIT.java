@@ -2,7 +2,7 @@ package dev.refundfence.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.demo.CancelledEvent.Comparison;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -99,6 +99,6 @@ class MassDemoIT {
     }
 
     private Stack start(CancelledEvent event) {
-        return Stack.start(Progress.to(System.out), event.addTo(Demo.plan(folder)), DatabaseStart::migrate);
+        return Stack.start(Progress.to(System.out), event.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
     }
 }

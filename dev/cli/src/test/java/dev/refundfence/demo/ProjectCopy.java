@@ -32,7 +32,7 @@ record ProjectCopy(Path folder, int shopPort) {
     ProcessBuilder shell(String script) {
         ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script).directory(folder.toFile());
         for (StackPort port : StackPort.values()) {
-            shell.environment().put(port.setting(), "0");
+            shell.environment().put(port.variable(), "0");
         }
         // With Docker, up would leave volumes behind.
         shell.environment().put("TEST_SERVERS", "path,conda-forge,embedded");

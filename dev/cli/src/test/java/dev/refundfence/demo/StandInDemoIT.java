@@ -2,7 +2,7 @@ package dev.refundfence.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.startup.DatabaseStart;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -97,7 +97,7 @@ class StandInDemoIT {
             String provider, @TempDir Path folder) throws Exception {
         try (var shop = new StandInShop(provider);
                 Stack stack =
-                        Stack.start(Progress.to(System.out), shop.addTo(Demo.plan(folder)), DatabaseStart::migrate);
+                        Stack.start(Progress.to(System.out), shop.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
                 var records = new ApplicationTables(stack.applicationSchema())) {
             if (!shop.hasLookUp()) {
                 shop.sendWebhooksTo(stack);

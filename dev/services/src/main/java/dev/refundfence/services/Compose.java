@@ -36,7 +36,7 @@ final class Compose {
         project = Folders.lines(name).getFirst();
         // The secrets go into a file of this stack. The project's .env belongs to a plain "docker compose up".
         variables = secrets(plan.folder().resolve("compose.env"), log);
-        plan.ports().forEach((port, number) -> variables.put(port.setting(), "" + number));
+        plan.ports().forEach((port, number) -> variables.put(port.variable(), "" + number));
     }
 
     /** Removes the containers that a killed stack has left, so that they hold no port. Empty without Docker or Compose. */

@@ -95,13 +95,13 @@ public final class DatabaseServer implements AutoCloseable {
         return product.toLowerCase(Locale.ROOT).startsWith("mariadb");
     }
 
-    public String where() {
+    public String hostAndPort() {
         return address.hostAndPort();
     }
 
     @Override
     public String toString() {
-        return product + " at " + where() + " (" + source + ")";
+        return product + " at " + hostAndPort() + " (" + source + ")";
     }
 
     /** Ends the server without warning, as a crash does. */
@@ -185,7 +185,7 @@ public final class DatabaseServer implements AutoCloseable {
 
     private ServiceMissingException unreachable(SQLException e) {
         return new ServiceMissingException(
-                "the database at " + where() + " refuses us as user " + address.user() + ": " + e.getMessage(),
+                "the database at " + hostAndPort() + " refuses us as user " + address.user() + ": " + e.getMessage(),
                 e);
     }
 }

@@ -34,27 +34,27 @@ public final class Instance {
      * @param environment added to this JVM's environment
      * @param managementPort the port of its health endpoint
      */
-    public record Recipe(
+    public record LaunchSpec(
             String name,
             List<String> arguments,
             Map<String, String> environment,
             int port,
             int managementPort,
             Path log) {
-        public Recipe {
+        public LaunchSpec {
             arguments = List.copyOf(arguments);
             environment = Map.copyOf(environment);
         }
 
         /** A copy for another instance, with free ports and its own log. */
-        Recipe forAnotherInstance(String name, Map<String, String> changed) {
+        LaunchSpec forAnotherInstance(String name, Map<String, String> changed) {
             int port = Ports.free();
             int management = Ports.free();
             Map<String, String> own = new HashMap<>(environment);
             own.putAll(changed);
             own.put("SERVER_PORT", "" + port);
             own.put("MANAGEMENT_SERVER_PORT", "" + management);
-            return new Recipe(name, arguments, own, port, management, log.resolveSibling(name + ".log"));
+            return new LaunchSpec(name, arguments, own, port, management, log.resolveSibling(name + ".log"));
         }
 
         /** Omits the environment, which holds passwords. */
@@ -65,12 +65,12 @@ public final class Instance {
     }
 
     private final Progress progress;
-    private final Recipe spec;
+    private final LaunchSpec spec;
     private @Nullable ChildProcess child;
     private long launchedAtNanos;
     private boolean ready;
 
-    public Instance(Progress progress, Recipe spec) {
+    public Instance(Progress progress, LaunchSpec spec) {
         this.progress = progress;
         this.spec = spec;
     }

@@ -17,7 +17,7 @@ public final class LoginFile {
     private LoginFile() {}
 
     /** The path of the login file of the stack in this folder. */
-    public static Path of(Path folder) {
+    public static Path path(Path folder) {
         return folder.resolve("logins.properties");
     }
 
@@ -32,21 +32,21 @@ public final class LoginFile {
         logins.setProperty("database.user", settings.applicationSchema.user());
         logins.setProperty("database.password", settings.applicationSchema.password());
         logins.putAll(LedgerCommand.environment(settings.ledgerSchema));
-        try (Writer out = Files.newBufferedWriter(createPrivate(of(folder)))) {
+        try (Writer out = Files.newBufferedWriter(createPrivate(path(folder)))) {
             logins.store(out, null);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + of(folder), e);
+            throw new UncheckedIOException("cannot write " + path(folder), e);
         }
     }
 
     /** The signing secret of the stack's caller. */
     public static String clientSecret(Path folder) {
-        return Folders.properties(of(folder)).getProperty("client." + StackClient.SCOPE, "");
+        return Folders.properties(path(folder)).getProperty("client." + StackClient.SCOPE, "");
     }
 
     /** The secret that signs requests to the ledger, whose only caller is named {@code refunds}. */
     public static String ledgerSecret(Path folder) {
-        return Folders.properties(of(folder)).getProperty("ledger.secret", "");
+        return Folders.properties(path(folder)).getProperty("ledger.secret", "");
     }
 
     /** The path of a shell script that exports the address and secrets that a caller of this stack needs. */
@@ -79,7 +79,7 @@ public final class LoginFile {
 
     /** The variables that connect a command to the ledger's database. */
     static Map<String, String> ledgerVariables(Path folder) {
-        Properties logins = Folders.properties(of(folder));
+        Properties logins = Folders.properties(path(folder));
         return logins.stringPropertyNames().stream()
                 .filter(name -> name.startsWith("LEDGER_"))
                 .collect(Collectors.toMap(name -> name, logins::getProperty));

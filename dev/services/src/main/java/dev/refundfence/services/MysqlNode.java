@@ -55,12 +55,12 @@ public final class MysqlNode implements AutoCloseable {
     public MysqlNode copy() {
         MysqlNode copy = new MysqlNode(mysqld, password);
         Folders.copy(data(), copy.data());
-        copy.forgetIdentity();
+        copy.resetServerUuid();
         return copy;
     }
 
     /** Makes the server generate a new {@code server_uuid} at its next start. */
-    public void forgetIdentity() {
+    public void resetServerUuid() {
         Folders.delete(data().resolve("auto.cnf"));
     }
 

@@ -128,7 +128,7 @@ public final class Stack implements AutoCloseable {
                 throw new ServiceMissingException("port " + port
                         + " is taken by another program, and the stack wants it for "
                         + name.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ". Stop that program, or set "
-                        + name.setting() + " to another port (0 takes a free one).");
+                        + name.variable() + " to another port (0 takes a free one).");
             }
         }
     }

@@ -57,7 +57,7 @@ public record StackPlan(
     }
 
     /** The plan for a demo or a test: free ports, and workflows in memory. The database flushes as in production. */
-    public static StackPlan passing(Path folder) {
+    public static StackPlan temporary(Path folder) {
         return new StackPlan(
                 folder, StackPort.free(), TemporalOptions.Storage.MEMORY_WITH_UI, Map.of(JAVA_OPTIONS, SHORT_LIVED_JVM_OPTIONS));
     }
@@ -75,11 +75,11 @@ public record StackPlan(
     }
 
     /** A copy that runs another program in the application's place. */
-    public StackPlan running(List<String> program) {
+    public StackPlan withProgram(List<String> program) {
         return new StackPlan(folder, ports, temporal, settings, program);
     }
 
     int port(StackPort port) {
-        return ports.getOrDefault(port, port.usual());
+        return ports.getOrDefault(port, port.defaultPort());
     }
 }

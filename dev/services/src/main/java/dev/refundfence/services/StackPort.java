@@ -20,12 +20,12 @@ public enum StackPort {
         this.defaultPort = defaultPort;
     }
 
-    public int usual() {
+    public int defaultPort() {
         return defaultPort;
     }
 
     /** The environment variable that overrides this port, such as {@code STACK_LEDGER_PORT}. */
-    public String setting() {
+    public String variable() {
         return "STACK_" + name() + "_PORT";
     }
 
@@ -33,7 +33,7 @@ public enum StackPort {
     public static Map<StackPort, Integer> fromEnvironment(Map<String, String> environment) {
         Map<StackPort, Integer> ports = new EnumMap<>(StackPort.class);
         for (StackPort port : values()) {
-            ports.put(port, port.parse(environment.getOrDefault(port.setting(), "")));
+            ports.put(port, port.parse(environment.getOrDefault(port.variable(), "")));
         }
         return ports;
     }
@@ -52,7 +52,7 @@ public enum StackPort {
             return defaultPort;
         }
         if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > 65_535) {
-            throw new IllegalArgumentException(setting() + " must be a port, 0 to 65535, but is " + text);
+            throw new IllegalArgumentException(variable() + " must be a port, 0 to 65535, but is " + text);
         }
         return Ports.orFree(Integer.parseInt(text));
     }

@@ -58,11 +58,11 @@ final class StackSettings {
     }
 
     /** How to run the application as a process. It needs the packaged jar, unless the plan names another program. */
-    Instance.Recipe applicationSpec(Map<String, String> environment) {
+    Instance.LaunchSpec applicationSpec(Map<String, String> environment) {
         List<String> program = plan.program().isEmpty()
                 ? List.of("-jar", "" + Jars.unpack(Jars.application(), plan.folder()))
                 : plan.program();
-        return new Instance.Recipe(
+        return new Instance.LaunchSpec(
                 "application",
                 Stream.concat(program.stream(), Stream.of("serve")).toList(),
                 environment,
@@ -86,14 +86,14 @@ final class StackSettings {
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }
 
-    Instance.Recipe ledgerSpec() {
+    Instance.LaunchSpec ledgerSpec() {
         Map<String, String> environment = ledgerVariables();
         environment.putAll(LOOPBACK);
         // Enables fault injection.
         environment.put("SPRING_PROFILES_ACTIVE", "dev");
         // The ledger gets the same JVM options as the application, and none of its other settings.
         environment.put(StackPlan.JAVA_OPTIONS, plan.settings().getOrDefault(StackPlan.JAVA_OPTIONS, ""));
-        return new Instance.Recipe(
+        return new Instance.LaunchSpec(
                 "ledger",
                 Jars.ledgerWithFaults(plan.folder()),
                 environment,

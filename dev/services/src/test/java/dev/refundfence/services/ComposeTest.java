@@ -74,7 +74,7 @@ class ComposeTest {
                 .map(port -> port.replaceFirst(":\\d+$", ""))
                 .collect(Collectors.toCollection(TreeSet::new));
         Set<String> wanted = Arrays.stream(StackPort.values())
-                .map(port -> "127.0.0.1:${" + port.setting() + ":-" + port.usual() + "}")
+                .map(port -> "127.0.0.1:${" + port.variable() + ":-" + port.defaultPort() + "}")
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(shown).isEqualTo(wanted);
     }

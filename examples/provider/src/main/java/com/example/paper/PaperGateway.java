@@ -4,7 +4,7 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -13,7 +13,7 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.nio.charset.StandardCharsets;
 
@@ -25,7 +25,7 @@ final class PaperGateway implements ProviderGateway {
 
     PaperGateway(ProviderSettings settings) {
         this.settings = settings;
-        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
+        this.http = settings.newHttpClient(SingleAttemptHttpClient.MAX_BODY_BYTES);
     }
 
     @Override
@@ -54,7 +54,7 @@ final class PaperGateway implements ProviderGateway {
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, Way way) {
+    public ProviderResult lookUp(CallOrder send, LookupWay way) {
         HttpResult reply = exchange("GET", "/refunds/" + send.providerKey().value(), "");
         return read(send, reply, "404 no such refund", new NotFound("by our reference"));
     }
@@ -69,11 +69,11 @@ final class PaperGateway implements ProviderGateway {
      * has the outcome {@code meaning}. Anything else is unknown.
      */
     private static ProviderResult read(CallOrder send, HttpResult http, String error, ProviderOutcome meaning) {
-        return ProviderResult.of(http, reply -> {
-            Json body = Json.of(reply.body());
-            ShownRefund refund = reply.status() == 200 ? PaperJson.refund(body) : null;
+        return ProviderResult.fromHttp(http, reply -> {
+            Json body = Json.parse(reply.body());
+            ParsedRefund refund = reply.status() == 200 ? PaperJson.refund(body) : null;
             if (refund != null) {
-                return refund.result(send, PaperJson.evidence(body));
+                return refund.toResult(send, PaperJson.evidence(body));
             }
             String status = "http_" + reply.status();
             boolean isThatError = error.equals(reply.status() + " " + body.string("error"));

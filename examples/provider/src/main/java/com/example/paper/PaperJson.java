@@ -3,7 +3,7 @@ package com.example.paper;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 
 /** Reads Paper's JSON without guessing. */
 final class PaperJson {
@@ -11,7 +11,7 @@ final class PaperJson {
     private PaperJson() {}
 
     /** Describes the refund; null if a field is missing or of another type. */
-    static ShownRefund refund(Json json) {
+    static ParsedRefund refund(Json json) {
         String currency = json.string("currency");
         Long cents = json.number("cents");
         if (!json.string("id").matches("\\w{1,64}") || cents == null || !Money.isCurrency(currency)) {
@@ -24,7 +24,7 @@ final class PaperJson {
             case "torn" -> Status.FAILED;
             default -> Status.UNKNOWN;
         };
-        return new ShownRefund(
+        return new ParsedRefund(
                 json.string("id"),
                 json.isString("reference") ? json.string("reference") : null,
                 json.string("payment"),
@@ -35,6 +35,6 @@ final class PaperJson {
 
     /** The fields that are stored as evidence. The customer's name is left out. */
     static String evidence(Json json) {
-        return json.keeping("id", "payment", "cents", "currency", "state", "error");
+        return json.extract("id", "payment", "cents", "currency", "state", "error");
     }
 }

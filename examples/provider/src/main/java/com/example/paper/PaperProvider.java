@@ -5,9 +5,9 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
@@ -24,19 +24,19 @@ public final class PaperProvider implements ProviderType {
         return "paper";
     }
 
-    /** Whatever is not promised here keeps the safe value of {@code SILENT}. */
+    /** Whatever is not promised here keeps the safe value of {@code NO_GUARANTEES}. */
     @Override
     public ProviderContract contract() {
-        return ProviderContract.SILENT
+        return ProviderContract.NO_GUARANTEES
                 .with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 20, Duration.ofDays(30), Resend.REPLAYS_ACCEPTED))
                 .with(new LookupPromise(
-                        List.of(Way.MERCHANT_REFERENCE), Duration.ofSeconds(1), 2, Duration.ofMinutes(1), 1))
-                .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(30), 10))
-                .with(new Terms(false, true, Map.of()));
+                        List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(1), 2, Duration.ofMinutes(1), 1))
+                .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(30), 10))
+                .with(new Capabilities(false, true, Map.of()));
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         return settings.get("api-key").matches("paper_\\w+")
                 ? List.of()
                 : List.of("api-key must be a key from Paper, like paper_…");
@@ -48,7 +48,7 @@ public final class PaperProvider implements ProviderType {
     }
 
     @Override
-    public WebhookReader webhooks(ProviderSettings settings) {
+    public WebhookReader webhookReader(ProviderSettings settings) {
         return new PaperWebhooks(settings.webhookSecrets());
     }
 }

@@ -4,7 +4,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookReader;
 import java.nio.charset.StandardCharsets;
@@ -37,11 +37,11 @@ final class PaperWebhooks implements WebhookReader {
         String id = Sha256.hex(body);
         List<WebhookMessage> messages = new ArrayList<>();
         String text = new String(body, StandardCharsets.UTF_8);
-        for (Json item : Objects.requireNonNullElse(Json.of(text).items("refunds"), List.<Json>of())) {
-            ShownRefund refund = PaperJson.refund(item);
+        for (Json item : Objects.requireNonNullElse(Json.parse(text).items("refunds"), List.<Json>of())) {
+            ParsedRefund refund = PaperJson.refund(item);
             String itemId = id + "/" + messages.size();
             messages.add(new WebhookMessage.Authentic(
-                    refund == null ? ProviderEvent.unreadable(itemId, item.whole()) : refund.event(itemId, PaperJson.evidence(item))));
+                    refund == null ? ProviderEvent.unreadable(itemId, item.toJson()) : refund.toEvent(itemId, PaperJson.evidence(item))));
         }
         return messages.isEmpty()
                 ? new WebhookMessage.Authentic(ProviderEvent.unreadable(id, text))
@@ -54,6 +54,6 @@ final class PaperWebhooks implements WebhookReader {
     }
 
     static String sign(String secret, byte[] body) {
-        return HexFormat.of().formatHex(Hmac.of(secret.getBytes(StandardCharsets.UTF_8), body));
+        return HexFormat.of().formatHex(Hmac.sign(secret.getBytes(StandardCharsets.UTF_8), body));
     }
 }

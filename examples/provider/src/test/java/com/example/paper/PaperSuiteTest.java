@@ -2,7 +2,7 @@ package com.example.paper;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
 
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
@@ -40,12 +40,12 @@ class PaperSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction found(Way way, RefundCase reported) {
+    protected Reaction found(LookupWay way, RefundCase reported) {
         return reply(reported);
     }
 
     @Override
-    protected Reaction nothing(Way way) {
+    protected Reaction notFound(LookupWay way) {
         return answering(404, "{\"error\":\"no such refund\"}");
     }
 
@@ -67,7 +67,7 @@ class PaperSuiteTest extends ProviderSuite {
 
     private String refund(RefundCase reported) {
         String done = """
-                {"id":"r7","reference":"%s","payment":"pay-1","cents":1500,"currency":"EUR","state":"paid","to":"%s"}""".formatted(order().providerKey(), PRIVATE);
+                {"id":"r7","reference":"%s","payment":"pay-1","cents":1500,"currency":"EUR","state":"paid","to":"%s"}""".formatted(order().providerKey(), PERSONAL_DATA);
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("paid", "in_the_tray");

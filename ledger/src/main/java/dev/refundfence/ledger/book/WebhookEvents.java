@@ -153,7 +153,7 @@ public final class WebhookEvents {
         }
 
         @Override
-        public List<DueEvent> take(int atMost, Duration hold) {
+        public List<DueEvent> takeDue(int atMost, Duration hold) {
             return transactions.write(sql -> {
                 List<DueEvent> due = lockDueEvents(sql, scope, atMost);
                 if (due.isEmpty()) {
@@ -170,12 +170,12 @@ public final class WebhookEvents {
         }
 
         @Override
-        public void delivered(DueEvent event) {
+        public void markDelivered(DueEvent event) {
             stopRetrying(WEBHOOK_EVENTS.ID.eq(event.id()), NOW, null);
         }
 
         @Override
-        public void later(DueEvent event, String error, Duration delay) {
+        public void retryLater(DueEvent event, String error, Duration delay) {
             transactions.write(sql -> sql.update(WEBHOOK_EVENTS)
                     .set(WEBHOOK_EVENTS.NEXT_TRY_AT, nowPlus(delay))
                     .set(WEBHOOK_EVENTS.LAST_ERROR, error)
@@ -184,7 +184,7 @@ public final class WebhookEvents {
         }
 
         @Override
-        public void dead(DueEvent event, String error) {
+        public void markDead(DueEvent event, String error) {
             stopRetrying(isCurrentTry(event), DSL.inline((LocalDateTime) null), error);
         }
 

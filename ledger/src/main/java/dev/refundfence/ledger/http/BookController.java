@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.http;
 
 import static dev.refundfence.http.SignedPaths.CLIENT;
-import static dev.refundfence.http.SignedPaths.KEY;
+import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
@@ -54,7 +54,7 @@ class BookController {
     @Operation(operationId = "debit", summary = "Take money out of a wallet, once for each key")
     EntryResult debit(
             @RequestAttribute(CLIENT) String client,
-            @RequestHeader(KEY) String key,
+            @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) DebitBody body,
             HttpServletResponse response) {
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
@@ -67,10 +67,10 @@ class BookController {
     @ApiResponse(responseCode = "202", description = "Pending")
     EntryResult refund(
             @RequestAttribute(CLIENT) String client,
-            @RequestHeader(KEY) String key,
+            @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) RefundBody body,
             HttpServletResponse response) {
-        String refTx = StrictJson.name("ref_tx", body.refTx());
+        String refTx = StrictJson.requireKeyFormat("ref_tx", body.refTx());
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
         return book(new Order.Refund(new EntryKey(client, key), refTx, movement), response);
     }
@@ -79,15 +79,15 @@ class BookController {
     @Operation(operationId = "settle", summary = "Make a debit final, so that it cannot be refunded")
     EntryResult settlement(
             @RequestAttribute(CLIENT) String client,
-            @RequestHeader(KEY) String key,
+            @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) SettlementBody body,
             HttpServletResponse response) {
-        String refTx = StrictJson.name("ref_tx", body.refTx());
+        String refTx = StrictJson.requireKeyFormat("ref_tx", body.refTx());
         return book(new Order.Settlement(new EntryKey(client, key), refTx), response);
     }
 
     private static Movement movement(String accountId, long amountMinor, String currency) {
-        return new Movement(StrictJson.name("account_id", accountId), amountMinor, currency);
+        return new Movement(StrictJson.requireKeyFormat("account_id", accountId), amountMinor, currency);
     }
 
     private EntryResult book(Order order, HttpServletResponse response) {

@@ -23,7 +23,7 @@ class Problems extends ProblemResponses {
     ResponseEntity<Problem> busy(Busy busy) {
         LOG.warn("Busy: {}", busy.getMessage());
         return respond(
-                Reason.BUSY.with(
+                Reason.BUSY.toProblem(
                         "the rows are locked or all connections are in use; nothing was booked, send the same request again"),
                 retryAfter(SOON));
     }
@@ -32,7 +32,7 @@ class Problems extends ProblemResponses {
     ResponseEntity<Problem> database(RuntimeException failure) {
         LOG.error("The database failed", failure);
         return respond(
-                RequestProblem.DATABASE_UNAVAILABLE.with("whether it was booked is not known;"
+                RequestProblem.DATABASE_UNAVAILABLE.toProblem("whether it was booked is not known;"
                         + " send the same request with the same Idempotency-Key again"),
                 retryAfter(SOON));
     }

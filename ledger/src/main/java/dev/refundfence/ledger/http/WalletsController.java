@@ -40,7 +40,7 @@ class WalletsController {
     @ApiResponse(responseCode = "201", description = "The wallet was created")
     ResponseEntity<Wallet> open(
             @RequestAttribute(CLIENT) String client, @RequestBody(required = true) OpeningBody body) {
-        String account = StrictJson.name("account_id", body.accountId());
+        String account = StrictJson.requireKeyFormat("account_id", body.accountId());
         return switch (wallets.open(new OpenRequest(client, account, body.currency(), body.balanceMinor()))) {
             case OpenResult.NewlyOpened made -> Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
             case OpenResult.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());

@@ -64,6 +64,6 @@ class EventWritingTest {
     }
 
     private int due() {
-        return ledger.events().forCaller(shop.scope()).take(10, Duration.ZERO).size();
+        return ledger.events().forCaller(shop.scope()).takeDue(10, Duration.ZERO).size();
     }
 }

@@ -28,8 +28,8 @@ class SeenNoncesTest {
         seen("young", 200);
         seen("old", 400);
         assertThat(nonces.prune(HORIZON)).isPositive();
-        assertThat(nonces.take(client, "/p", "young")).isFalse();
-        assertThat(nonces.take(client, "/p", "old")).isTrue();
+        assertThat(nonces.tryRecord(client, "/p", "young")).isFalse();
+        assertThat(nonces.tryRecord(client, "/p", "old")).isTrue();
     }
 
     @Test

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RelayRulesTest {
 
     private final TestLedger ledger = TestLedger.shared();
-    private final WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.AT_MOST);
+    private final WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.TIMEOUT);
     private Caller caller;
     private EventRows rows;
     private Receiver receiver;
@@ -55,7 +55,7 @@ class RelayRulesTest {
     }
 
     private void round() {
-        relay(sender).round();
+        relay(sender).deliverPage();
     }
 
     private void refunds(int count) {
@@ -147,7 +147,7 @@ class RelayRulesTest {
         refunds(1);
         CompletableFuture<Void> end = new CompletableFuture<>();
         receiver.behaviour = Receiver.after(end);
-        relay(new HttpWebhookSender(Clock.systemUTC(), Duration.ofSeconds(1))).round();
+        relay(new HttpWebhookSender(Clock.systemUTC(), Duration.ofSeconds(1))).deliverPage();
         assertThat(rows.states()).containsExactly("put off 1 no answer within 1 s");
         end.complete(null);
         rows.makeDue();
@@ -174,21 +174,21 @@ class RelayRulesTest {
 
     @Test
     void two_relays_share_a_backlog_and_neither_sends_what_the_other_is_sending() throws Exception {
-        refunds(Relay.PAGE + 5);
+        refunds(Relay.PAGE_SIZE + 5);
         CompletableFuture<Void> sent = new CompletableFuture<>();
         WebhookSender waits = (webhook, event) -> {
-            WebhookSender.Tried tried = sender.send(webhook, event);
+            WebhookSender.DeliveryResult tried = sender.send(webhook, event);
             sent.join();
             return tried;
         };
         CompletableFuture<Boolean> first = inBackground(relay(waits));
-        receiver.awaitArrivals(Relay.PAGE);
+        receiver.awaitArrivals(Relay.PAGE_SIZE);
         round();
-        assertThat(receiver.ids()).hasSize(Relay.PAGE + 5).doesNotHaveDuplicates();
+        assertThat(receiver.ids()).hasSize(Relay.PAGE_SIZE + 5).doesNotHaveDuplicates();
         round();
         sent.complete(null);
         assertThat(first.get(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(receiver.ids()).hasSize(Relay.PAGE + 5);
+        assertThat(receiver.ids()).hasSize(Relay.PAGE_SIZE + 5);
         assertThat(Set.copyOf(rows.states())).containsExactly("delivered 1 -");
     }
 
@@ -213,7 +213,7 @@ class RelayRulesTest {
                     sender.send(webhook, event);
                     throw new IllegalStateException("killed here");
                 })
-                .round();
+                .deliverPage();
         assertThat(rows.states()).containsExactly("put off 1 -");
         round();
         assertThat(receiver.arrivals).hasSize(1);
@@ -230,11 +230,11 @@ class RelayRulesTest {
         DueEvent late = take().getFirst();
         rows.makeDue();
         DueEvent second = take().getFirst();
-        ledger.events().forCaller(caller.scope()).later(late, "late", Duration.ZERO);
-        ledger.events().forCaller(caller.scope()).dead(late, "late");
+        ledger.events().forCaller(caller.scope()).retryLater(late, "late", Duration.ZERO);
+        ledger.events().forCaller(caller.scope()).markDead(late, "late");
         assertThat(rows.states()).containsExactly("put off 2 -");
-        ledger.events().forCaller(caller.scope()).delivered(late);
-        ledger.events().forCaller(caller.scope()).later(second, "late", Duration.ZERO);
+        ledger.events().forCaller(caller.scope()).markDelivered(late);
+        ledger.events().forCaller(caller.scope()).retryLater(second, "late", Duration.ZERO);
         assertThat(rows.states()).containsExactly("delivered 2 -");
     }
 
@@ -269,10 +269,10 @@ class RelayRulesTest {
     }
 
     private List<DueEvent> take() {
-        return ledger.events().forCaller(caller.scope()).take(1, Relay.HOLD);
+        return ledger.events().forCaller(caller.scope()).takeDue(1, Relay.HOLD);
     }
 
     private static CompletableFuture<Boolean> inBackground(Relay relay) {
-        return CompletableFuture.supplyAsync(relay::round, Thread::startVirtualThread);
+        return CompletableFuture.supplyAsync(relay::deliverPage, Thread::startVirtualThread);
     }
 }

@@ -61,7 +61,7 @@ public record Money(long minor, String currency) {
      *
      * @throws IllegalArgumentException with an example of a valid amount
      */
-    public static Money typed(String text, String currency) {
+    public static Money parseMajorUnits(String text, String currency) {
         int decimals = decimals(new Money(0, currency).currency());
         BigDecimal major = text.matches("\\d{1,11}(\\.\\d{1,4}|,\\d{1,2})?")
                 ? new BigDecimal(text.replace(',', '.'))

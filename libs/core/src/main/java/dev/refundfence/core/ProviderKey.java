@@ -39,7 +39,7 @@ public record ProviderKey(String value) {
      *
      * @param length how many characters the provider takes, at least {@link #MIN_LENGTH}; more than {@link #MAX_LENGTH} is cut to it
      */
-    public static ProviderKey of(RefundKey key, int length) {
+    public static ProviderKey derive(RefundKey key, int length) {
         if (length < MIN_LENGTH) {
             throw new IllegalArgumentException(
                     "a provider key needs at least " + MIN_LENGTH + " characters, not " + length);

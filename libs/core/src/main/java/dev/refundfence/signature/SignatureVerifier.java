@@ -1,9 +1,9 @@
 package dev.refundfence.signature;
 
 import dev.refundfence.core.Sha256;
-import dev.refundfence.signature.Verdict.Refused;
-import dev.refundfence.signature.Verdict.Verified;
-import dev.refundfence.signature.Verdict.Why;
+import dev.refundfence.signature.VerificationResult.Refused;
+import dev.refundfence.signature.VerificationResult.Verified;
+import dev.refundfence.signature.VerificationResult.Reason;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class SignatureVerifier {
 
     // An unknown caller is checked against a dummy secret, so that timing does not reveal which callers exist.
     private static final List<SigningSecret> DUMMY_SECRETS =
-            List.of(SigningSecret.of(Profile.newNonce() + Profile.newNonce()));
+            List.of(SigningSecret.of(SignatureProfile.newNonce() + SignatureProfile.newNonce()));
 
     private final Map<String, List<SigningSecret>> secrets;
     private final Duration window;
@@ -67,10 +67,10 @@ public final class SignatureVerifier {
      * @param body the raw body; empty if there is none. Null if it has not been read yet: whoever reads it must then check
      *     {@link Signable#hasBody} before using it, because the signature covers only the body's digest
      */
-    public Verdict verify(Signable request, Headers headers, byte @Nullable [] body, Instant now) {
+    public VerificationResult verify(Signable request, Headers headers, byte @Nullable [] body, Instant now) {
         if (headers.input() == null || headers.signature() == null) {
             return new Refused(
-                    Why.SIGNATURE_MISSING, "sign the request: it lacks the header Signature-Input or Signature");
+                    Reason.SIGNATURE_MISSING, "sign the request: it lacks the header Signature-Input or Signature");
         }
         ParsedSignature parsed;
         try {
@@ -83,12 +83,12 @@ public final class SignatureVerifier {
                     "the signature has the right form, but does not match: check keyid and the secret, whose UTF-8 bytes are"
                             + " the key, and that method, path and query arrive as they were signed");
         } catch (BrokenRuleException broken) {
-            return new Refused(Why.SIGNATURE_INVALID, broken.getMessage() + " (docs/reference/signed-requests.md)");
+            return new Refused(Reason.SIGNATURE_INVALID, broken.getMessage() + " (docs/reference/signed-requests.md)");
         }
         Duration age = Duration.between(parsed.created(), now).abs();
         return age.compareTo(window) > 0
                 ? new Refused(
-                        Why.SIGNATURE_EXPIRED,
+                        Reason.SIGNATURE_EXPIRED,
                         "the signature's created is too far from the time here; sign again, and check the clock")
                 : new Verified(parsed.keyId(), parsed.nonce());
     }
@@ -123,23 +123,23 @@ public final class SignatureVerifier {
                                 "\")")));
             }
             if (!(onlyMember("Signature", signature) instanceof ByteSequenceItem bytes) || !hasNoParameters(bytes)) {
-                throw new BrokenRuleException("Signature must be " + Profile.LABEL + "=:<base64>:");
+                throw new BrokenRuleException("Signature must be " + SignatureProfile.LABEL + "=:<base64>:");
             }
             Parameters parameters = covered.getParams();
             require(
-                    parameters.keySet().equals(Profile.PARAMETERS),
+                    parameters.keySet().equals(SignatureProfile.PARAMETERS),
                     "Signature-Input must have the parameters created, nonce, keyid and alg, and no other, such as expires");
             require(
-                    text(parameters, Profile.ALG).equals(Profile.ALGORITHM),
-                    "alg must be \"" + Profile.ALGORITHM + "\"");
-            require(Profile.isNonce(text(parameters, Profile.NONCE)), "nonce must have 16 to 64 characters");
-            if (!(parameters.get(Profile.CREATED) instanceof IntegerItem created)) {
+                    text(parameters, SignatureProfile.ALG).equals(SignatureProfile.ALGORITHM),
+                    "alg must be \"" + SignatureProfile.ALGORITHM + "\"");
+            require(SignatureProfile.isNonce(text(parameters, SignatureProfile.NONCE)), "nonce must have 16 to 64 characters");
+            if (!(parameters.get(SignatureProfile.CREATED) instanceof IntegerItem created)) {
                 throw new BrokenRuleException("created must be a whole number of seconds since 1970");
             }
             return new ParsedSignature(
                     Instant.ofEpochSecond(created.getAsLong()),
-                    text(parameters, Profile.NONCE),
-                    text(parameters, Profile.KEY_ID),
+                    text(parameters, SignatureProfile.NONCE),
+                    text(parameters, SignatureProfile.KEY_ID),
                     covered.serialize(),
                     bytes.get());
         }
@@ -156,9 +156,9 @@ public final class SignatureVerifier {
             try {
                 var members = Parser.parseDictionary(header).get();
                 require(
-                        members.keySet().equals(Set.of(Profile.LABEL)),
-                        name + " must have the label " + Profile.LABEL + ", and no other");
-                return members.get(Profile.LABEL);
+                        members.keySet().equals(Set.of(SignatureProfile.LABEL)),
+                        name + " must have the label " + SignatureProfile.LABEL + ", and no other");
+                return members.get(SignatureProfile.LABEL);
             } catch (ParseException broken) {
                 throw new BrokenRuleException(name + " must be a dictionary as in RFC 9651");
             }

@@ -25,7 +25,7 @@ public final class Signer {
 
     /** The headers to add, for a request that is sent now: {@code Signature-Input}, {@code Signature}, and the digest if it has a body. */
     public Map<String, String> sign(Signable request) {
-        return sign(request, Instant.now(), Profile.newNonce());
+        return sign(request, Instant.now(), SignatureProfile.newNonce());
     }
 
     /**
@@ -43,10 +43,10 @@ public final class Signer {
         }
         headers.put(
                 "Signature-Input",
-                Dictionary.valueOf(Map.of(Profile.LABEL, covered)).serialize());
+                Dictionary.valueOf(Map.of(SignatureProfile.LABEL, covered)).serialize());
         headers.put(
                 "Signature",
-                Dictionary.valueOf(Map.of(Profile.LABEL, ByteSequenceItem.valueOf(signature)))
+                Dictionary.valueOf(Map.of(SignatureProfile.LABEL, ByteSequenceItem.valueOf(signature)))
                         .serialize());
         return headers;
     }
@@ -60,10 +60,10 @@ public final class Signer {
 
     private Parameters parameters(Instant created, String nonce) {
         Map<String, Object> parameters = new LinkedHashMap<>();
-        parameters.put(Profile.CREATED, created.getEpochSecond());
-        parameters.put(Profile.NONCE, nonce);
-        parameters.put(Profile.KEY_ID, keyId);
-        parameters.put(Profile.ALG, Profile.ALGORITHM);
+        parameters.put(SignatureProfile.CREATED, created.getEpochSecond());
+        parameters.put(SignatureProfile.NONCE, nonce);
+        parameters.put(SignatureProfile.KEY_ID, keyId);
+        parameters.put(SignatureProfile.ALG, SignatureProfile.ALGORITHM);
         return Parameters.valueOf(parameters);
     }
 }

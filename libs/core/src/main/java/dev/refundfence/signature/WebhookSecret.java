@@ -18,7 +18,7 @@ public final class WebhookSecret {
      *
      * @throws IllegalArgumentException if it is invalid; the message does not contain it
      */
-    public static byte[] of(String text) {
+    public static byte[] decode(String text) {
         byte[] bytes = decoded(text);
         if (bytes.length < MIN_BYTES || bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException("must be " + PREFIX + " and the base64 of " + MIN_BYTES + " to "

@@ -86,9 +86,9 @@ class VocabularyTest {
             """)
     void a_typed_amount_is_read_only_if_it_has_one_meaning(String typed, String currency, Long minor) {
         if (minor == null) {
-            assertThatThrownBy(() -> Money.typed(typed, currency)).hasMessageContaining("look like 1500");
+            assertThatThrownBy(() -> Money.parseMajorUnits(typed, currency)).hasMessageContaining("look like 1500");
         } else {
-            assertThat(Money.typed(typed, currency)).isEqualTo(new Money(minor, currency));
+            assertThat(Money.parseMajorUnits(typed, currency)).isEqualTo(new Money(minor, currency));
         }
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.signature.SignatureVerifier.Headers;
-import dev.refundfence.signature.Verdict.Refused;
-import dev.refundfence.signature.Verdict.Verified;
-import dev.refundfence.signature.Verdict.Why;
+import dev.refundfence.signature.VerificationResult.Refused;
+import dev.refundfence.signature.VerificationResult.Verified;
+import dev.refundfence.signature.VerificationResult.Reason;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -98,17 +98,17 @@ class SignatureTest {
     @MethodSource("changes")
     void no_part_of_the_request_can_be_another_one(UnaryOperator<Signable> change) {
         assertThat(verifier.verify(change.apply(order), signed, BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
     }
 
     @Test
     void every_single_byte_of_the_body_counts() {
         for (byte[] changed : oneByteChanged(BODY)) {
             assertThat(verifier.verify(order, signed, changed, NOW))
-                    .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
+                    .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
         }
         assertThat(verifier.verify(order, signed, NO_BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
     }
 
     @Test
@@ -140,21 +140,21 @@ class SignatureTest {
     void body_without_a_digest_is_refused() {
         Signable bare = new Signable("POST", "/ledger/v1/refunds", null, null, "refund-1");
         assertThat(verifier.verify(bare, headers(new Signer("shop", SECRET), bare), BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
     }
 
     @Test
     void request_without_either_header_is_refused_as_missing() {
         assertThat(verifier.verify(order, new Headers(null, signed.signature()), BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_MISSING);
+                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_MISSING);
         assertThat(verifier.verify(order, new Headers(signed.input(), null), BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_MISSING);
+                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_MISSING);
     }
 
     @Test
     void wrong_secret_and_unknown_caller_get_the_same_answer() {
         assertThat(verifier.verify(order, headers(new Signer("shop", OTHER), order), BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
         assertThat(verifier.verify(order, headers(new Signer("nobody", SECRET), order), BODY, NOW))
                 .isEqualTo(verifier.verify(order, headers(new Signer("shop", OTHER), order), BODY, NOW));
     }
@@ -170,9 +170,9 @@ class SignatureTest {
     @ParameterizedTest
     @CsvSource({"-300, true", "300, true", "-301, false", "301, false"})
     void time_holds_in_both_directions_to_the_second(long seconds, boolean verified) {
-        Verdict verdict = verifier.verify(order, signed, BODY, NOW.plusSeconds(seconds));
+        VerificationResult verdict = verifier.verify(order, signed, BODY, NOW.plusSeconds(seconds));
         assertThat(verdict instanceof Verified).isEqualTo(verified);
-        assertThat(verified || ((Refused) verdict).why() == Why.SIGNATURE_EXPIRED)
+        assertThat(verified || ((Refused) verdict).reason() == Reason.SIGNATURE_EXPIRED)
                 .isTrue();
     }
 
@@ -199,7 +199,7 @@ class SignatureTest {
         String bytes = java.util.Base64.getEncoder().encodeToString(SECRET.sign(order.base(parameters)));
         Headers headers = new Headers(input, "sig1=:" + bytes + ":");
         assertThat(verifier.verify(order, headers, BODY, NOW))
-                .hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
+                .hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
     }
 
     @ParameterizedTest
@@ -223,7 +223,7 @@ class SignatureTest {
     @Test
     void second_label_beside_the_first_is_refused() {
         Headers two = new Headers(signed.input() + ", sig2=()", signed.signature() + ", sig2=:AA==:");
-        assertThat(verifier.verify(order, two, BODY, NOW)).hasFieldOrPropertyWithValue("why", Why.SIGNATURE_INVALID);
+        assertThat(verifier.verify(order, two, BODY, NOW)).hasFieldOrPropertyWithValue("why", Reason.SIGNATURE_INVALID);
     }
 
     @ParameterizedTest

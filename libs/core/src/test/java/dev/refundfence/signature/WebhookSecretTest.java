@@ -12,7 +12,7 @@ class WebhookSecretTest {
     @ParameterizedTest
     @ValueSource(ints = {24, 64})
     void secret_has_24_to_64_bytes(int bytes) {
-        assertThat(WebhookSecret.of("whsec_" + base64(bytes))).hasSize(bytes);
+        assertThat(WebhookSecret.decode("whsec_" + base64(bytes))).hasSize(bytes);
     }
 
     @ParameterizedTest
@@ -29,7 +29,7 @@ class WebhookSecretTest {
 
     private static void refused(String secret) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> WebhookSecret.of(secret))
+                .isThrownBy(() -> WebhookSecret.decode(secret))
                 .withMessage("must be whsec_ and the base64 of 24 to 64 random bytes; make one with:"
                         + " echo whsec_$(openssl rand -base64 32)");
     }

@@ -56,7 +56,7 @@ public final class ApiDocument implements OperationCustomizer, OpenApiCustomizer
         Stream.ofNullable(operation.getParameters()).flatMap(List::stream).forEach(parameter -> {
             if (parameter.getIn().equals("query")) {
                 parameter.setName(StrictJson.snakeCase(parameter.getName()));
-            } else if (parameter.getName().equals(SignedPaths.KEY)) {
+            } else if (parameter.getName().equals(SignedPaths.IDEMPOTENCY_KEY)) {
                 parameter
                         .description("Names the business fact, the same in every repetition")
                         .getSchema()

@@ -39,12 +39,12 @@ public class ErrorPage implements ErrorController {
 
     static Problem problem(int status) {
         return switch (status) {
-            case 404 -> RequestProblem.NOT_FOUND.with("nothing is served here");
-            case 405 -> RequestProblem.METHOD_NOT_ALLOWED.with("this path does not take this method");
+            case 404 -> RequestProblem.NOT_FOUND.toProblem("nothing is served here");
+            case 405 -> RequestProblem.METHOD_NOT_ALLOWED.toProblem("this path does not take this method");
             default ->
                 status < 500
-                        ? RequestProblem.REQUEST_INVALID.with("the request is not well-formed HTTP")
-                        : RequestProblem.INTERNAL_ERROR.with("this service failed; its log says where");
+                        ? RequestProblem.REQUEST_INVALID.toProblem("the request is not well-formed HTTP")
+                        : RequestProblem.INTERNAL_ERROR.toProblem("this service failed; its log says where");
         };
     }
 

@@ -19,7 +19,7 @@ public final class NoncePruning {
     /** {@code window} is how far a signature's time may differ from ours. */
     public NoncePruning(SeenNonces nonces, Duration window) {
         this.nonces = nonces;
-        this.retention = Nonces.kept(window);
+        this.retention = Nonces.retention(window);
     }
 
     @Scheduled(initialDelay = 60_000, fixedDelay = 60_000)

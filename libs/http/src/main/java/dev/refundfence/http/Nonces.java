@@ -10,18 +10,18 @@ public interface Nonces {
     int LONGEST_PATH = 512;
 
     /** Records the nonce; false if this caller already used it on this path. An exception fails the request. */
-    boolean take(String client, String path, String nonce);
+    boolean tryRecord(String client, String path, String nonce);
 
-    /** Like {@link #take} for a read-only request, whose nonce a service may store more cheaply. */
-    default boolean takeForRead(String client, String path, String nonce) {
-        return take(client, path, nonce);
+    /** Like {@link #tryRecord} for a read-only request, whose nonce a service may store more cheaply. */
+    default boolean tryRecordForRead(String client, String path, String nonce) {
+        return tryRecord(client, path, nonce);
     }
 
     /**
      * How long a nonce must be kept. A signature dated {@code window} ahead stays valid for two windows. The extra minute covers the
      * difference between the verifier's clock and the database's.
      */
-    static Duration kept(Duration window) {
+    static Duration retention(Duration window) {
         return window.multipliedBy(2).plusMinutes(1);
     }
 }

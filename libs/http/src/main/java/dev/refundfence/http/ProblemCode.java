@@ -12,7 +12,7 @@ public interface ProblemCode extends Worded {
     String title();
 
     /** The problem with this code; {@code detail} names what is wrong and the fix. */
-    default Problem with(String detail) {
+    default Problem toProblem(String detail) {
         return new Problem("about:blank", title(), status(), detail, word());
     }
 }

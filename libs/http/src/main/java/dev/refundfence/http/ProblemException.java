@@ -24,7 +24,7 @@ public final class ProblemException extends RuntimeException {
     /** Creates a problem whose response has this Retry-After; null if a retry will not help. */
     public ProblemException(ProblemCode code, String detail, @Nullable Duration retryAfter) {
         super(code.word() + ": " + detail);
-        this.problem = code.with(detail);
+        this.problem = code.toProblem(detail);
         this.retryAfter = retryAfter;
     }
 

@@ -36,13 +36,13 @@ public abstract class ProblemResponses {
     @ExceptionHandler({NoHandlerFoundException.class, NoResourceFoundException.class})
     ResponseEntity<Problem> unknownPath(HttpServletRequest request) {
         return respond(
-                RequestProblem.NOT_FOUND.with("nothing is served at " + request.getRequestURI()), new HttpHeaders());
+                RequestProblem.NOT_FOUND.toProblem("nothing is served at " + request.getRequestURI()), new HttpHeaders());
     }
 
     @ExceptionHandler
     ResponseEntity<Problem> wrongMethod(HttpRequestMethodNotSupportedException wrong) {
         return respond(
-                RequestProblem.METHOD_NOT_ALLOWED.with(
+                RequestProblem.METHOD_NOT_ALLOWED.toProblem(
                         "this path does not take " + wrong.getMethod() + "; the header Allow names what it takes"),
                 wrong.getHeaders());
     }
@@ -55,7 +55,7 @@ public abstract class ProblemResponses {
     })
     ResponseEntity<Problem> unreadable() {
         return respond(
-                RequestProblem.REQUEST_INVALID.with("a path variable or a query parameter is missing or malformed"),
+                RequestProblem.REQUEST_INVALID.toProblem("a path variable or a query parameter is missing or malformed"),
                 new HttpHeaders());
     }
 
@@ -63,7 +63,7 @@ public abstract class ProblemResponses {
     @ExceptionHandler(StatementRefusedException.class)
     ResponseEntity<Problem> databaseRefused() {
         return respond(
-                RequestProblem.DATABASE_REFUSED.with(
+                RequestProblem.DATABASE_REFUSED.toProblem(
                         "the database refused a statement of this service, and repeating the request will not help until an"
                                 + " administrator has fixed the cause, which is in the service's log; after that, send the"
                                 + " same request again, not a new one"),
@@ -79,7 +79,7 @@ public abstract class ProblemResponses {
         }
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
         return respond(
-                RequestProblem.INTERNAL_ERROR.with(
+                RequestProblem.INTERNAL_ERROR.toProblem(
                         "this service failed; its log says where. Send the same request with the"
                                 + " same Idempotency-Key again to learn what became of it"),
                 new HttpHeaders());

@@ -3,7 +3,7 @@ package dev.refundfence.http;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.SignatureVerifier;
 import dev.refundfence.signature.SignatureVerifier.Headers;
-import dev.refundfence.signature.Verdict;
+import dev.refundfence.signature.VerificationResult;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.Collections;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * later, only for requests that pass.
  */
 public record RequestAuthenticator(
-            SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock, Keys keys) {
+            SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock, BearerKeyResolver keys) {
 
     /** Identifies a caller by a bearer key, which it sends instead of a signature. */
-    public interface Keys {
+    public interface BearerKeyResolver {
         /** Accepts no bearer key, so every request must be signed. */
-        Keys NONE = request -> null;
+        BearerKeyResolver NONE = request -> null;
 
         /** The caller's name; null if the request has no key. Throws a {@link ProblemException} for a refused key. */
         @Nullable
@@ -44,12 +44,12 @@ public record RequestAuthenticator(
         }
         Headers headers = new Headers(header(request, "Signature-Input"), header(request, "Signature"));
         return switch (verifier.verify(signable(request), headers, body, clock.instant())) {
-            case Verdict.Refused refused ->
-                throw new ProblemException(RequestProblem.of(refused.why()), refused.advice());
-            case Verdict.Verified verified -> {
+            case VerificationResult.Refused refused ->
+                throw new ProblemException(RequestProblem.of(refused.reason()), refused.advice());
+            case VerificationResult.Verified verified -> {
                 // Check the limits before the nonce is written, so that one caller cannot overload the shared database.
                 limits.admit(verified.keyId(), request);
-                Nonces seen = isRead(request) ? nonces::takeForRead : nonces;
+                Nonces seen = isRead(request) ? nonces::tryRecordForRead : nonces;
                 yield new Sender(verified.keyId(), new RequestNonce(verified.keyId(), path, verified.nonce(), seen));
             }
         };

@@ -1,6 +1,6 @@
 package dev.refundfence.http;
 
-import dev.refundfence.signature.Verdict;
+import dev.refundfence.signature.VerificationResult;
 
 /** The problems that any request can have, in the order in which they are checked. */
 public enum RequestProblem implements ProblemCode {
@@ -72,7 +72,7 @@ public enum RequestProblem implements ProblemCode {
         this.title = title;
     }
 
-    static RequestProblem of(Verdict.Why why) {
+    static RequestProblem of(VerificationResult.Reason why) {
         return switch (why) {
             case SIGNATURE_MISSING -> SIGNATURE_MISSING;
             case SIGNATURE_INVALID -> SIGNATURE_INVALID;

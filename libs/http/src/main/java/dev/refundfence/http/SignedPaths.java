@@ -35,7 +35,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
     public static final String CLIENT = "refundfence.client";
 
     /** The header with the caller's key for one operation, which is the same in every retry. */
-    public static final String KEY = "Idempotency-Key";
+    public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
     /** The request attribute with the {@link RequestNonce}, for a controller that records it itself. Absent for a bearer key. */
     public static final String NONCE = "refundfence.nonce";
@@ -88,7 +88,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
         try {
             StrictQuery.check(request);
             if (parameters.stream().anyMatch(parameter -> parameter.hasParameterAnnotation(RequestHeader.class))) {
-                checkKey(Collections.list(request.getHeaders(KEY)));
+                checkKey(Collections.list(request.getHeaders(IDEMPOTENCY_KEY)));
             }
             if (body == null) {
                 request.setAttribute(
@@ -125,7 +125,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
 
     private static void take(@Nullable RequestNonce nonce) {
         if (nonce != null) {
-            nonce.take();
+            nonce.recordOrRefuse();
         }
     }
 
@@ -133,12 +133,12 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
         if (given.isEmpty()) {
             throw new ProblemException(
                     RequestProblem.IDEMPOTENCY_KEY_MISSING,
-                    "the header " + KEY + " must identify the operation, and be the same in every retry");
+                    "the header " + IDEMPOTENCY_KEY + " must identify the operation, and be the same in every retry");
         }
         if (given.size() > 1 || !OperationKey.isValid(given.getFirst())) {
             throw new ProblemException(
                     RequestProblem.IDEMPOTENCY_KEY_INVALID,
-                    "the header " + KEY + " must be given once and be " + OperationKey.RULE);
+                    "the header " + IDEMPOTENCY_KEY + " must be given once and be " + OperationKey.RULE);
         }
     }
 }

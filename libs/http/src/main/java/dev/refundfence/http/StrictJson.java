@@ -76,7 +76,7 @@ public final class StrictJson {
     }
 
     /** Returns the text of a field; throws a {@link ProblemException} unless it has the form of a key. */
-    public static String name(String field, String text) {
+    public static String requireKeyFormat(String field, String text) {
         if (!OperationKey.isValid(text)) {
             throw invalid("the field " + field + " must be " + OperationKey.RULE);
         }

@@ -28,9 +28,9 @@ public final class SeenNonces {
      * @throws DatabaseFailedException if the nonce was not recorded
      * @throws CommitUnknownException if it may have been recorded
      */
-    public boolean take(String client, String path, String nonce) {
+    public boolean tryRecord(String client, String path, String nonce) {
         try {
-            transactions.writeBookkeeping(sql -> insert(sql, client, path, nonce));
+            transactions.writeHousekeeping(sql -> insert(sql, client, path, nonce));
             return true;
         } catch (DuplicateKeyException used) {
             return false;
@@ -55,7 +55,7 @@ public final class SeenNonces {
         int total = 0;
         int deleted;
         do {
-            deleted = transactions.writeBookkeeping(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), PAGE));
+            deleted = transactions.writeHousekeeping(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), PAGE));
             total += deleted;
         } while (deleted == PAGE);
         return total;

@@ -98,7 +98,7 @@ public abstract class TransactionRunner {
     }
 
     /** Like {@link #write}, for a commit whose loss in a failover is harmless. A subclass may then skip its detection of lost commits. */
-    public <T> T writeBookkeeping(Function<DSLContext, T> work) {
+    public <T> T writeHousekeeping(Function<DSLContext, T> work) {
         return write(work);
     }
 

@@ -8,7 +8,7 @@ import java.io.Reader;
 public final class BoundedReader extends FilterReader {
 
     /** In characters. Larger than the largest request body, with room for read-ahead buffers. */
-    public static final int LONGEST_LINE = 256 * 1024;
+    public static final int MAX_LINE_LENGTH = 256 * 1024;
 
     private long lineLength;
     private int last = -1;
@@ -46,7 +46,7 @@ public final class BoundedReader extends FilterReader {
 
     private void count(int characters) throws IOException {
         lineLength += characters;
-        if (lineLength > LONGEST_LINE) {
+        if (lineLength > MAX_LINE_LENGTH) {
             throw new IOException("a line does not end: is a quote missing?");
         }
     }

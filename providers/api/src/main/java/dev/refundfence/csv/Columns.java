@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public record Columns(List<String> required, List<String> optional) {
 
     /** Names the missing, unknown and repeated columns; empty if the header is valid. */
-    public List<String> faults(List<String> header) {
+    public List<String> validate(List<String> header) {
         return Stream.of(
                         error("missing", required.stream().filter(name -> !header.contains(name))),
                         error(

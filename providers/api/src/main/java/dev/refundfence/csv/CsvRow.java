@@ -10,13 +10,13 @@ public final class CsvRow {
     private final long number;
     private final List<String> cells;
     private final Map<String, String> fields;
-    private final @Nullable String fault;
+    private final @Nullable String error;
 
     CsvRow(long number, List<String> cells, Map<String, String> fields, @Nullable String fault) {
         this.cells = cells;
         this.number = number;
         this.fields = fields;
-        this.fault = fault;
+        this.error = fault;
     }
 
     /** The row number as in a spreadsheet: from 1, counting the header and empty rows. */
@@ -27,7 +27,7 @@ public final class CsvRow {
     /** Returns a cell by its position from 0, even if the row does not fit the header; empty beyond its end. */
     public String cell(int position) {
         if (cells.isEmpty()) {
-            throw new IllegalArgumentException(fault);
+            throw new IllegalArgumentException(error);
         }
         return position < cells.size() ? cells.get(position).strip() : "";
     }
@@ -37,8 +37,8 @@ public final class CsvRow {
     }
 
     /** Why the row is malformed; null if it is not. */
-    public @Nullable String fault() {
-        return fault;
+    public @Nullable String error() {
+        return error;
     }
 
     /** Whether the row has bytes that are invalid in the file's encoding. */
@@ -48,8 +48,8 @@ public final class CsvRow {
 
     /** Returns the field; empty if the column is missing. */
     public String text(String name) {
-        if (fault != null) {
-            throw new IllegalArgumentException(fault);
+        if (error != null) {
+            throw new IllegalArgumentException(error);
         }
         return fields.getOrDefault(name, "");
     }
@@ -60,7 +60,7 @@ public final class CsvRow {
     }
 
     /** Parses the field as an amount in minor units. */
-    public long whole(String name) {
+    public long minorUnits(String name) {
         try {
             return Long.parseLong(text(name));
         } catch (NumberFormatException invalid) {

@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
 public record AccountTerms(
         boolean onlyRefunder,
         Instant onlyRefunderSince,
-        @Nullable Window noSends) {
+        @Nullable DailyWindow noSends) {
 
     /** The default: others may refund too, and there is no daily batch. */
-    public static final AccountTerms USUAL = new AccountTerms(false, null);
+    public static final AccountTerms DEFAULT = new AccountTerms(false, null);
 
     /** For an account whose {@code onlyRefunder} declaration, if it has one, was never renewed. */
-    public AccountTerms(boolean onlyRefunder, @Nullable Window noSends) {
+    public AccountTerms(boolean onlyRefunder, @Nullable DailyWindow noSends) {
         this(onlyRefunder, Instant.EPOCH, noSends);
     }
 
     /** A period that recurs every day, in local times of {@code zone}. */
-    public record Window(LocalTime from, LocalTime until, ZoneId zone) {
+    public record DailyWindow(LocalTime from, LocalTime until, ZoneId zone) {
 
         /** Throws {@link IllegalArgumentException} unless it ends on the day on which it begins. */
-        public Window {
+        public DailyWindow {
             if (!from.isBefore(until)) {
                 throw new IllegalArgumentException("contract.no-sends must end after it begins, and before midnight");
             }
@@ -50,7 +50,7 @@ public record AccountTerms(
      * The time until the daily batch is over, if a call of that duration that begins now would overlap the batch;
      * otherwise zero.
      */
-    public Duration waitForBatch(Instant now, Duration callDuration) {
+    public Duration timeUntilBatchEnds(Instant now, Duration callDuration) {
         if (noSends != null) {
             LocalDate today = LocalDate.ofInstant(now, noSends.zone());
             for (LocalDate day : List.of(today, today.plusDays(1))) {

@@ -25,7 +25,7 @@ public record BankDetailsWait(@Nullable Instant until) {
     }
 
     /** Reads what {@link #reason} wrote; null for any other reason. */
-    public static @Nullable BankDetailsWait from(String reason) {
+    public static @Nullable BankDetailsWait parse(String reason) {
         Matcher written = REASON.matcher(reason);
         if (!written.matches()) {
             return null;

@@ -39,7 +39,7 @@ public record Dispute(
         /**
          * This status as that of money going to the customer: a dispute that the merchant has won is a failed payout.
          */
-        public ReportedRefund.Status ofMoney() {
+        public ReportedRefund.Status toOutflowStatus() {
             return switch (this) {
                 case OPEN -> ReportedRefund.Status.PENDING;
                 case WON -> ReportedRefund.Status.FAILED;

@@ -25,12 +25,12 @@ public final class Hmac {
             List<byte[]> keys, byte[] signed, Function<byte[], String> encoding, String signature) {
         byte[] given = signature.getBytes(StandardCharsets.UTF_8);
         return keys.stream()
-                .map(key -> encoding.apply(of(key, signed)).getBytes(StandardCharsets.UTF_8))
+                .map(key -> encoding.apply(sign(key, signed)).getBytes(StandardCharsets.UTF_8))
                 .anyMatch(expected -> MessageDigest.isEqual(expected, given));
     }
 
     /** The HMAC-SHA256 of {@code signed}. {@code key} must not be empty. */
-    public static byte[] of(byte[] key, byte[] signed) {
+    public static byte[] sign(byte[] key, byte[] signed) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(key, ALGORITHM));

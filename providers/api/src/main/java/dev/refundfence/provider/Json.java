@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -37,7 +37,7 @@ public final class Json {
         this.node = node.isObject() ? node : MissingNode.getInstance();
     }
 
-    public static Json of(String text) {
+    public static Json parse(String text) {
         try {
             return new Json(MAPPER.readTree(text));
         } catch (JsonProcessingException unreadable) {
@@ -66,7 +66,7 @@ public final class Json {
     }
 
     /** The names of this object's fields. */
-    public List<String> fields() {
+    public List<String> fieldNames() {
         return node.propertyStream().map(Map.Entry::getKey).toList();
     }
 
@@ -114,12 +114,12 @@ public final class Json {
      * This object as an amount in major units, such as {@code {"value": "10.00", "currency": "EUR"}}. Null if it is negative, has a
      * fraction of a minor unit, or is in no known currency.
      */
-    public @Nullable Money decimal(String valueField, String currencyField) {
-        return decimalOf(string(valueField), string(currencyField));
+    public @Nullable Money money(String valueField, String currencyField) {
+        return parseMoney(string(valueField), string(currencyField));
     }
 
-    /** Like {@link #decimal}, for a value such as {@code "10.00"} and its currency code. */
-    public static @Nullable Money decimalOf(String value, String currency) {
+    /** Like {@link #money}, for a value such as {@code "10.00"} and its currency code. */
+    public static @Nullable Money parseMoney(String value, String currency) {
         if (!Money.isCurrency(currency) || !DECIMAL.matcher(value).matches()) {
             return null;
         }
@@ -133,19 +133,19 @@ public final class Json {
      * A flat JSON object of only these fields, to be stored as evidence. A field is a path with dots, such as
      * {@code amount.value}, and is left out unless its value is a scalar.
      */
-    public String keeping(String... fields) {
+    public String extract(String... fields) {
         ObjectNode kept = MAPPER.createObjectNode();
         for (String field : fields) {
             String value = scalar(field.split("\\.", -1));
             if (!value.isEmpty()) {
-                kept.put(field, Bounded.text(value, MAX_EVIDENCE_VALUE_LENGTH));
+                kept.put(field, Truncate.text(value, MAX_EVIDENCE_VALUE_LENGTH));
             }
         }
         return kept.toString();
     }
 
     /** This object with all its fields, as JSON. It may contain personal data. */
-    public String whole() {
+    public String toJson() {
         return node.toString();
     }
 

@@ -15,25 +15,25 @@ import org.jspecify.annotations.Nullable;
 public sealed interface PaymentRead {
 
     /** The payment has not been read. */
-    PaymentRead NONE = new NoAnswer(new NotSent(StopReason.PAYMENT_UNREAD));
+    PaymentRead NOT_READ = new NoAnswer(new NotSent(StopReason.PAYMENT_UNREAD));
 
     /**
      * The provider has described the payment.
      *
      * @param captured zero if nothing is captured yet
-     * @param unsupported a sentence for operators that says why our request might not refund this payment properly;
+     * @param unsupportedReason a sentence for operators that says why our request might not refund this payment properly;
      *     null if it would. Operators can overrule it unless the payment has a {@code split}
      * @param disputeOpen whether the payment has a dispute that is not decided
      * @param hint the payment's refunded total if its list of refunds shows less, so that the gap is followed up; else
      *     null
-     * @param total null unless the contract {@link ProviderContract#goesByDifference}
+     * @param total null unless the contract {@link ProviderContract#looksUpByDifference}
      * @param split how a marketplace has shared the payment with a seller
      */
-    record Shown(
+    record Described(
             Money captured,
-            @Nullable String unsupported,
+            @Nullable String unsupportedReason,
             boolean disputeOpen,
-            Refunds refunds,
+            RefundCoverage coverage,
             @Nullable PaymentHint hint,
             @Nullable RefundedTotal total,
             Split split)
@@ -44,12 +44,12 @@ public sealed interface PaymentRead {
          *
          * @param amount the payment's amount, even if it is not captured yet
          */
-        public Shown(Money amount, RefundedTotal total) {
-            this(amount, null, false, Refunds.UNEXPLAINED, null, total, Split.NONE);
+        public Described(Money amount, RefundedTotal total) {
+            this(amount, null, false, RefundCoverage.UNEXPLAINED, null, total, Split.NONE);
         }
 
         /** For a provider that lists refunds with their keys, when there is no hint and no split. */
-        public Shown(Money captured, @Nullable String unsupported, boolean disputeOpen, Refunds refunds) {
+        public Described(Money captured, @Nullable String unsupported, boolean disputeOpen, RefundCoverage refunds) {
             this(captured, unsupported, disputeOpen, refunds, null, null, Split.NONE);
         }
     }
@@ -78,13 +78,13 @@ public sealed interface PaymentRead {
     }
 
     /** Whether the refunds that we can name account for the total that the provider has refunded of the payment. */
-    enum Refunds {
+    enum RefundCoverage {
         /** Our records or the provider's list account for the whole total. */
         EXPLAINED,
         /** The list accounts for less, is too long to read, or has an unclear entry that may have paid the customer. */
         UNEXPLAINED,
         /** The list has a refund with the key that is about to be sent. */
-        INCLUDE_THIS_ONE;
+        CONTAINS_THIS_REFUND;
 
         /**
          * Compares a payment's complete list of refunds with its refunded total. Fetch the total before the list.
@@ -92,13 +92,13 @@ public sealed interface PaymentRead {
          * @param listed the listed refunds, each with its {@link ProviderEvent#refund} and an amount
          * @param totalMinor the minor units that the provider has refunded at least, according to the payment itself
          */
-        public static Refunds of(PaymentQuery query, List<ProviderEvent> listed, long totalMinor) {
+        public static RefundCoverage assess(PaymentQuery query, List<ProviderEvent> listed, long totalMinor) {
             ProviderKey key = query.key();
             long all = 0;
             long unfailed = 0;
             for (ProviderEvent event : listed) {
-                if (key != null && key.value().equals(event.about().providerKey())) {
-                    return INCLUDE_THIS_ONE;
+                if (key != null && key.value().equals(event.refundRef().providerKey())) {
+                    return CONTAINS_THIS_REFUND;
                 }
                 ReportedRefund refund = Objects.requireNonNull(event.refund());
                 long minor = refund.amount() == null ? 0 : refund.amount().minor();

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #SILENT}.
+ * What a provider guarantees, as data. Where its documentation is silent, use the safe values of {@link #NO_GUARANTEES}.
  *
  * <p>Immutable: each {@code with} method returns a copy with one part replaced.
  *
@@ -23,22 +23,22 @@ import org.jspecify.annotations.Nullable;
  * @param key how the provider treats our idempotency key
  * @param lookup how a refund can be looked up
  * @param timeLimits how often and how long a pending or unknown refund is looked up
- * @param wire HTTP time-outs and the rate limit
- * @param terms what the provider's webhooks prove, and which amounts it takes
+ * @param httpLimits HTTP time-outs and the rate limit
+ * @param capabilities what the provider's webhooks prove, and which amounts it takes
  * @param account the daily batch, and who else refunds on the merchant's account
  */
 public record ProviderContract(
-        KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms, AccountTerms account) {
+        KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, HttpLimits httpLimits, Capabilities capabilities, AccountTerms account) {
 
     /**
-     * A look-up by {@link Way#DIFFERENCE} must be the only way, needs the payment to be read, and forbids a resend.
+     * A look-up by {@link LookupWay#DIFFERENCE} must be the only way, needs the payment to be read, and forbids a resend.
      * Only such a contract may declare {@code onlyRefunder}.
      */
     public ProviderContract {
-        boolean byDifference = lookup.ways().contains(Way.DIFFERENCE);
+        boolean byDifference = lookup.ways().contains(LookupWay.DIFFERENCE);
         if (byDifference
                 && (lookup.ways().size() > 1
-                        || !terms.readsPayment()
+                        || !capabilities.readsPayment()
                         || key.resend().isAllowed())) {
             throw new IllegalArgumentException(
                     "contract.lookup-ways: the difference is the only way of a provider whose payment is read, and that allows no resend");
@@ -50,15 +50,15 @@ public record ProviderContract(
     }
 
     /** For an account without a daily batch, on which others may refund too. */
-    public ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, Wire wire, Terms terms) {
-        this(key, lookup, timeLimits, wire, terms, AccountTerms.USUAL);
+    public ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, HttpLimits wire, Capabilities terms) {
+        this(key, lookup, timeLimits, wire, terms, AccountTerms.DEFAULT);
     }
 
     /**
      * The assumptions for a provider whose documentation says nothing: no idempotency key, no look-up, an hour in flight,
      * webhooks are only hints, a refund may be returned at any time, full refunds only.
      */
-    public static final ProviderContract SILENT = new ProviderContract(
+    public static final ProviderContract NO_GUARANTEES = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MIN_LENGTH, Duration.ZERO, Resend.NO_KEY),
             LookupPromise.NONE,
             new TimeLimits(
@@ -66,31 +66,31 @@ public record ProviderContract(
                     List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1)),
                     Duration.ofDays(14),
                     Duration.ofDays(1)),
-            new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 1),
-            new Terms(false, false, Map.of()));
+            new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(6), 1),
+            new Capabilities(false, false, Map.of()));
 
     public ProviderContract with(KeyPromise promised) {
-        return new ProviderContract(promised, lookup, timeLimits, wire, terms, account);
+        return new ProviderContract(promised, lookup, timeLimits, httpLimits, capabilities, account);
     }
 
     public ProviderContract with(LookupPromise promised) {
-        return new ProviderContract(key, promised, timeLimits, wire, terms, account);
+        return new ProviderContract(key, promised, timeLimits, httpLimits, capabilities, account);
     }
 
     public ProviderContract with(TimeLimits promised) {
-        return new ProviderContract(key, lookup, promised, wire, terms, account);
+        return new ProviderContract(key, lookup, promised, httpLimits, capabilities, account);
     }
 
-    public ProviderContract with(Wire promised) {
-        return new ProviderContract(key, lookup, timeLimits, promised, terms, account);
+    public ProviderContract with(HttpLimits promised) {
+        return new ProviderContract(key, lookup, timeLimits, promised, capabilities, account);
     }
 
-    public ProviderContract with(Terms promised) {
-        return new ProviderContract(key, lookup, timeLimits, wire, promised, account);
+    public ProviderContract with(Capabilities promised) {
+        return new ProviderContract(key, lookup, timeLimits, httpLimits, promised, account);
     }
 
     public ProviderContract with(AccountTerms promised) {
-        return new ProviderContract(key, lookup, timeLimits, wire, terms, promised);
+        return new ProviderContract(key, lookup, timeLimits, httpLimits, capabilities, promised);
     }
 
     /** What the provider does when it receives the same idempotency key and parameters again. */
@@ -120,7 +120,7 @@ public record ProviderContract(
         }
 
         /** Whether a failed refund stays failed even if another request with the same key arrives. */
-        public boolean leavesFailedAlone() {
+        public boolean keepsFailedRefundsFailed() {
             return switch (this) {
                 case REPLAYS_EVERY_ANSWER, REPLAYS_ACCEPTED -> true;
                 case EXECUTES_FAILED_AGAIN, NO_PROMISE, NO_KEY -> false;
@@ -164,14 +164,14 @@ public record ProviderContract(
         /** The refund's key in this provider's format. */
         public ProviderKey keyOf(RefundKey refund) {
             return switch (alphabet) {
-                case LETTERS_AND_DIGITS -> ProviderKey.of(refund, length);
+                case LETTERS_AND_DIGITS -> ProviderKey.derive(refund, length);
                 case UUID -> ProviderKey.uuid(refund);
             };
         }
     }
 
     /** A way to look a refund up. */
-    public enum Way {
+    public enum LookupWay {
         /** By the provider's refund id, once it is known. */
         PROVIDER_ID,
         /** By our key, which the provider keeps as its reference. */
@@ -195,7 +195,7 @@ public record ProviderContract(
      * @param maxRequests how many HTTP requests one look-up may make, at least 1
      */
     public record LookupPromise(
-            List<Way> ways, Duration visibilityDelay, int notFoundTimes, Duration notFoundSpan, int maxRequests) {
+            List<LookupWay> ways, Duration visibilityDelay, int notFoundTimes, Duration notFoundSpan, int maxRequests) {
 
         /** Copies the list. Refuses negative times and counts below one: absence must never be confirmed without a look-up. */
         public LookupPromise {
@@ -211,25 +211,25 @@ public record ProviderContract(
         public static final LookupPromise NONE = new LookupPromise(List.of(), Duration.ZERO, 1, Duration.ZERO, 1);
 
         /** These ways with the safe defaults: a refund may stay invisible for an hour. */
-        public static LookupPromise by(Way... ways) {
+        public static LookupPromise by(LookupWay... ways) {
             return new LookupPromise(List.of(ways), Duration.ofHours(1), 3, Duration.ofHours(1), 3);
         }
 
         /** The most trusted usable way; empty if there is none. {@code idKnown}: whether we have the provider's refund id. */
-        public Optional<Way> way(boolean idKnown) {
+        public Optional<LookupWay> bestWay(boolean idKnown) {
             return ways.stream()
-                    .filter(way -> idKnown || way != Way.PROVIDER_ID)
+                    .filter(way -> idKnown || way != LookupWay.PROVIDER_ID)
                     .findFirst();
         }
 
         /** Whether a refund can be found by the provider's id alone, such as one that is not ours. */
         public boolean findsAnyRefund() {
-            return ways.contains(Way.PROVIDER_ID) || ways.contains(Way.LIST_BY_PAYMENT);
+            return ways.contains(LookupWay.PROVIDER_ID) || ways.contains(LookupWay.LIST_BY_PAYMENT);
         }
 
         /** Whether a refund can be found without the provider's refund id, which we lack after a lost reply. */
         public boolean findsWithoutId() {
-            return way(false).isPresent();
+            return bestWay(false).isPresent();
         }
     }
 
@@ -252,7 +252,7 @@ public record ProviderContract(
             Duration unknownFor) {
 
         /** The usual {@code pollingWithWebhooks} if the provider repeats a webhook until we acknowledge it. */
-        public static final List<Duration> DAILY = List.of(Duration.ofHours(1), Duration.ofDays(1));
+        public static final List<Duration> HOUR_THEN_DAILY = List.of(Duration.ofHours(1), Duration.ofDays(1));
 
         /** For a provider without webhooks. */
         public TimeLimits(Duration maxInFlight, List<Duration> polling, Duration pendingFor, Duration unknownFor) {
@@ -277,7 +277,7 @@ public record ProviderContract(
         }
 
         /** The polling delay after that many look-ups of something that no webhook reports, such as a capture. */
-        public Duration pollAfter(int lookUps) {
+        public Duration pollDelay(int lookUps) {
             return polling.get(Math.min(lookUps, polling.size() - 1));
         }
 
@@ -286,7 +286,7 @@ public record ProviderContract(
          * not on the number of look-ups, because webhooks cause extra ones. With delays of 1h and 1d, the wait is an
          * hour during the first hour, and a day after that.
          */
-        public Duration pollPendingAfter(Duration age) {
+        public Duration pendingPollDelay(Duration age) {
             List<Duration> delays = pollingWithWebhooks.isEmpty() ? polling : pollingWithWebhooks;
             Duration end = Duration.ZERO;
             for (Duration delay : delays) {
@@ -302,16 +302,16 @@ public record ProviderContract(
     /**
      * HTTP time-outs and the rate limit.
      *
-     * @param connect the time-out for connecting
-     * @param read the time-out for the whole reply to one request
+     * @param connectTimeout the time-out for connecting
+     * @param readTimeout the time-out for the whole reply to one request
      * @param callsPerSecond the rate limit, in HTTP requests: those of sends, look-ups and reads of payments together
      */
-    public record Wire(Duration connect, Duration read, double callsPerSecond) {
+    public record HttpLimits(Duration connectTimeout, Duration readTimeout, double callsPerSecond) {
 
         /** Refuses a time-out or a rate that is not positive. */
-        public Wire {
-            ContractValidation.positive("connect-timeout", connect);
-            ContractValidation.positive("read-timeout", read);
+        public HttpLimits {
+            ContractValidation.positive("connect-timeout", connectTimeout);
+            ContractValidation.positive("read-timeout", readTimeout);
             ContractValidation.rate("calls-per-second", callsPerSecond);
         }
     }
@@ -321,26 +321,26 @@ public record ProviderContract(
      *
      * @param webhookIsProof whether an authentic webhook alone is proof; otherwise it is a hint that a look-up must
      *     confirm
-     * @param partial whether less than the whole payment can be refunded
+     * @param partialRefunds whether less than the whole payment can be refunded
      * @param exponents minor-unit exponents that differ from ISO 4217, by currency code
      * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before each send, for example
      *     because the provider's refund request names no currency
      */
-    public record Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents, boolean readsPayment) {
+    public record Capabilities(boolean webhookIsProof, boolean partialRefunds, Map<String, Integer> exponents, boolean readsPayment) {
 
         /** For a provider whose send names the currency. */
-        public Terms(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {
+        public Capabilities(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {
             this(webhookIsProof, partial, exponents, false);
         }
 
         /** Copies the map. Refuses an unknown currency and an exponent out of range. */
-        public Terms {
+        public Capabilities {
             exponents = Map.copyOf(exponents);
             exponents.forEach(ContractValidation::exponent);
         }
 
         /** The error message for an amount with more decimals than the provider takes; null if it takes the amount. */
-        public @Nullable String fault(Money amount) {
+        public @Nullable String amountError(Money amount) {
             int iso = Money.decimals(amount.currency());
             int taken = exponents.getOrDefault(amount.currency(), iso);
             long step = BigInteger.TEN.pow(Math.max(0, iso - taken)).longValueExact();
@@ -355,7 +355,7 @@ public record ProviderContract(
     }
 
     /** The longest delay between recording a call in the database and its first byte. After that nothing is sent. */
-    public static final Duration SLACK = Duration.ofSeconds(2);
+    public static final Duration MAX_START_DELAY = Duration.ofSeconds(2);
 
     /**
      * The longest time that a call of that many HTTP requests can take. The claim's remaining lease must cover it.
@@ -363,7 +363,7 @@ public record ProviderContract(
      * @param requests 1 for a send, {@code lookup.maxRequests} for a look-up
      */
     public Duration exchangeTimeout(int requests) {
-        return wire.connect().plus(wire.read()).multipliedBy(requests);
+        return httpLimits.connectTimeout().plus(httpLimits.readTimeout()).multipliedBy(requests);
     }
 
     /** The longest that a look-up, or a send with the read before it, can take, not counting an adapter's extra requests in that read. A claim's lease is always longer. */
@@ -373,17 +373,17 @@ public record ProviderContract(
 
     /** How many HTTP requests a send usually takes, including the read of the payment. */
     public int requestsPerSend() {
-        return terms.readsPayment() ? 2 : 1;
+        return capabilities.readsPayment() ? 2 : 1;
     }
 
     /** Whether the provider shows what money has left a payment: by a read of the payment, or by a list of refunds. */
     public boolean showsOutflows() {
-        return terms.readsPayment() || lookup.ways().contains(Way.LIST_BY_PAYMENT);
+        return capabilities.readsPayment() || lookup.ways().contains(LookupWay.LIST_BY_PAYMENT);
     }
 
     /** Whether nothing but the payment's refunded total shows what became of a send. */
-    public boolean goesByDifference() {
-        return lookup.ways().contains(Way.DIFFERENCE);
+    public boolean looksUpByDifference() {
+        return lookup.ways().contains(LookupWay.DIFFERENCE);
     }
 
     /** Whether a refund that has failed can never pay under the same id. */
@@ -392,17 +392,17 @@ public record ProviderContract(
     }
 
     /** How long after its start an unanswered send can no longer arrive, and shows in every look-up if it has arrived. */
-    public Duration sendShowsWithin() {
+    public Duration sendVisibleWithin() {
         return timeLimits.maxInFlight().plus(lookup.visibilityDelay());
     }
 
     /** How long before the idempotency key expires a resend must begin, so that it arrives in time. */
-    public Duration margin() {
-        return SLACK.plus(exchangeTimeout(1)).plus(timeLimits.maxInFlight());
+    public Duration resendMargin() {
+        return MAX_START_DELAY.plus(exchangeTimeout(1)).plus(timeLimits.maxInFlight());
     }
 
     /** How long after the first send a resend may still begin; zero or less means never. */
     public Duration resendWindow() {
-        return key.resend().isAllowed() ? key.life().minus(margin()) : Duration.ZERO;
+        return key.resend().isAllowed() ? key.life().minus(resendMargin()) : Duration.ZERO;
     }
 }

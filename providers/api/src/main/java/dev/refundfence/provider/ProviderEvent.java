@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
  * settlement file, or an entry in a list of refunds.
  *
  * @param id the provider's event id, the same in every redelivery
- * @param about the refund that it refers to
- * @param meaning a pure function that takes our matching refund and returns the outcome that the event reports for it
+ * @param refundRef the refund that it refers to
+ * @param outcomeFor a pure function that takes our matching refund and returns the outcome that the event reports for it
  * @param reply the parts that are stored as evidence
  * @param refund the refund as the provider describes it, which is recorded if it is none of ours. Null if the event
  *     describes none; the reply's hint is then recorded instead, unless the event names a refund that we know
  */
 public record ProviderEvent(
         String id,
-        About about,
-        Function<CallOrder, ProviderOutcome> meaning,
+        RefundRef refundRef,
+        Function<CallOrder, ProviderOutcome> outcomeFor,
         Reply reply,
         @Nullable ReportedRefund refund) {
 
     /** An event that describes no refund. */
-    public ProviderEvent(String id, About about, Function<CallOrder, ProviderOutcome> meaning, Reply reply) {
+    public ProviderEvent(String id, RefundRef about, Function<CallOrder, ProviderOutcome> meaning, Reply reply) {
         this(id, about, meaning, reply, null);
     }
 
@@ -36,7 +36,7 @@ public record ProviderEvent(
     public static ProviderEvent changed(String id, String providerRefundId) {
         return new ProviderEvent(
                 id,
-                new About(null, providerRefundId),
+                new RefundRef(null, providerRefundId),
                 send -> CHANGED,
                 new Reply(CHANGED.why(), null, "{}"),
                 new ReportedRefund(providerRefundId, List.of(), null, ReportedRefund.Status.UNKNOWN));
@@ -48,16 +48,16 @@ public record ProviderEvent(
      * @param payload the whole event, because the provider will not repeat it and we cannot tell which parts matter
      */
     public static ProviderEvent unreadable(String id, String payload) {
-        return new ProviderEvent(id, About.NONE, send -> UNREADABLE, new Reply(UNREADABLE.why(), null, payload));
+        return new ProviderEvent(id, RefundRef.NONE, send -> UNREADABLE, new Reply(UNREADABLE.why(), null, payload));
     }
 
     /** Whether it was made by {@link #unreadable}. */
     public boolean isUnreadable() {
-        return about.equals(About.NONE) && reply.statusWord().equals(UNREADABLE.why());
+        return refundRef.equals(RefundRef.NONE) && reply.statusWord().equals(UNREADABLE.why());
     }
 
     /** Whether it was made by {@link #changed}. */
-    public boolean onlyNamesItsRefund() {
+    public boolean isChangeNotice() {
         return reply.statusWord().equals(CHANGED.why());
     }
 
@@ -67,10 +67,10 @@ public record ProviderEvent(
      * @param providerKey our key; null if it names none
      * @param providerRefundId the provider's id; null if it names none
      */
-    public record About(
+    public record RefundRef(
             @Nullable String providerKey, @Nullable String providerRefundId) {
 
         /** For an event that names no refund. */
-        public static final About NONE = new About(null, null);
+        public static final RefundRef NONE = new RefundRef(null, null);
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.provider;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -48,10 +48,10 @@ public interface ProviderGateway {
      * @return null, without a request, if the provider finds no payment by its id alone
      * @throws IllegalArgumentException if the id is malformed, or stands for several payments; the message names the
      *     field and the fix
-     * @throws UnreadPaymentException if the provider does not show the payment; with
+     * @throws PaymentReadException if the provider does not show the payment; with
      *     {@link StopReason#PAYMENT_NOT_FOUND} if it has none
      */
-    default @Nullable FoundPayment findPayment(String id) throws UnreadPaymentException {
+    default @Nullable FoundPayment findPayment(String id) throws PaymentReadException {
         return null;
     }
 
@@ -73,7 +73,7 @@ public interface ProviderGateway {
     }
 
     /** Whether the provider's payments can be in that ISO 4217 currency. Registrations in any other are refused. */
-    default boolean takes(String currency) {
+    default boolean supportsCurrency(String currency) {
         return true;
     }
 
@@ -104,7 +104,7 @@ public interface ProviderGateway {
      * The overload that the application calls. Override it if a request carries a timestamp, or if the provider does
      * not take an idempotency key again after a refusal.
      */
-    default ProviderResult send(CallOrder send, Sending sending) {
+    default ProviderResult send(CallOrder send, SendContext sending) {
         return send(send);
     }
 
@@ -114,8 +114,8 @@ public interface ProviderGateway {
      *
      * @param way one of the contract's; {@code PROVIDER_ID} only where {@code send.providerRefundId()} is not null, and never {@code DIFFERENCE}
      */
-    default ProviderResult lookUp(CallOrder send, Way way) {
-        return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
+    default ProviderResult lookUp(CallOrder send, LookupWay way) {
+        return new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
     }
 
     /**
@@ -129,7 +129,7 @@ public interface ProviderGateway {
      * @param providerRefundId untrusted text
      */
     default ProviderResult find(String providerRefundId) {
-        return new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
+        return new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
     }
 
     /**
@@ -149,15 +149,15 @@ public interface ProviderGateway {
      * @throws IllegalArgumentException for a malformed payment id
      */
     default PaymentResult readPayment(PaymentQuery query) {
-        ProviderResult listed = Listing.upTo(this, query, null);
+        ProviderResult listed = RefundListSearch.listUntil(this, query, null);
         var any = new Money(Money.MAX_MINOR, query.amount().currency());
         PaymentRead read = switch (listed.outcome()) {
             case ProviderOutcome.NotFound whole ->
-                new PaymentRead.Shown(any, null, false, PaymentRead.Refunds.EXPLAINED);
+                new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.EXPLAINED);
             // The list would be too long on every retry, so report it as unexplained, which operators can overrule.
             case ProviderOutcome.Unknown unknown
-            when unknown.equals(Listing.TOO_LONG) ->
-                new PaymentRead.Shown(any, null, false, PaymentRead.Refunds.UNEXPLAINED);
+            when unknown.equals(RefundListSearch.TOO_LONG) ->
+                new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.UNEXPLAINED);
             case ProviderOutcome.NotSent notSent -> new PaymentRead.NoAnswer(notSent);
             default -> new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("its refunds could not be listed"));
         };
@@ -250,7 +250,7 @@ public interface ProviderGateway {
          * The result of one HTTP request. {@code interpreter} interprets a reply. A request that never left is
          * {@code NotSent}, and one without a reply is {@code Unknown}.
          */
-        public static ProviderResult of(HttpResult http, Function<HttpResult.Replied, ProviderResult> interpreter) {
+        public static ProviderResult fromHttp(HttpResult http, Function<HttpResult.Replied, ProviderResult> interpreter) {
             return switch (http) {
                 case HttpResult.NeverSent none -> new ProviderResult(new ProviderOutcome.NotSent(none.why()), null);
                 case HttpResult.NoReply missing -> new ProviderResult(new ProviderOutcome.Unknown(missing.why()), null);

@@ -32,7 +32,7 @@ public sealed interface ProviderOutcome {
             case NotSent n -> "not sent: " + n.why();
             case NotFound n -> "nothing found by " + n.how();
             case Ambiguous a -> "ambiguous: " + String.join(", ", a.candidates());
-            case Mismatch m -> "not as ordered: " + m.what();
+            case Mismatch m -> "not as requested: " + m.what();
             case Unknown u -> "unknown: " + u.why();
         };
     }
@@ -155,6 +155,6 @@ public sealed interface ProviderOutcome {
     record Unknown(String why) implements ProviderOutcome {
 
         /** The outcome of a look-up in a way that the adapter does not support. */
-        public static final Unknown NO_WAY = new Unknown("nothing_to_look_up_by");
+        public static final Unknown LOOKUP_UNSUPPORTED = new Unknown("nothing_to_look_up_by");
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param contract the type's contract with the operator's overrides and time-outs
  * @param webhookSecrets what signs its webhooks; two during a rotation, none if they are not set up
  * @param values all settings as text, by key; read them with {@link #get}
- * @param onRequest runs on the calling thread before each request of a client from {@link #http}, to charge the rate limit
+ * @param onRequest runs on the calling thread before each request of a client from {@link #newHttpClient}, to charge the rate limit
  */
 public record ProviderSettings(
         URI baseUrl,
@@ -58,7 +58,7 @@ public record ProviderSettings(
     /**
      * A copy that runs {@code charge} before each HTTP request, to count it towards the rate limit. It must not block.
      */
-    public ProviderSettings chargedBy(Runnable charge) {
+    public ProviderSettings withOnRequest(Runnable charge) {
         return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, charge);
     }
 
@@ -76,16 +76,16 @@ public record ProviderSettings(
      * Whether {@link #baseUrl} is the provider's test host. An address on this machine may be a proxy to either mode,
      * so it counts as test if the account ends with {@code /test}.
      */
-    public boolean isTestAt(String testHost) {
+    public boolean isTestMode(String testHost) {
         return isLocal() ? account.endsWith("/test") : testHost.equalsIgnoreCase(baseUrl.getHost());
     }
 
     /**
      * Validates the account of a provider whose replies do not tell test from live. It must be the value of the setting
-     * {@code idKey}, followed by {@code /test} or {@code /live} as {@link #isTestAt} says. Returns the error, if any.
+     * {@code idKey}, followed by {@code /test} or {@code /live} as {@link #isTestMode} says. Returns the error, if any.
      */
-    public Optional<String> accountFault(String idKey, String testHost) {
-        String mode = isTestAt(testHost) ? "test" : "live";
+    public Optional<String> validateAccount(String idKey, String testHost) {
+        String mode = isTestMode(testHost) ? "test" : "live";
         return account.equals(get(idKey) + "/" + mode)
                 ? Optional.empty()
                 : Optional.of("account must be the " + idKey + " followed by /" + mode
@@ -98,9 +98,9 @@ public record ProviderSettings(
     }
 
     /** A new client with the contract's time-outs, for replies of up to that many bytes. Its requests count towards the rate limit. */
-    public SingleAttemptHttpClient http(int maxBodyBytes) {
+    public SingleAttemptHttpClient newHttpClient(int maxBodyBytes) {
         return new SingleAttemptHttpClient(
-                contract.wire().connect(), contract.wire().read(), maxBodyBytes, onRequest);
+                contract.httpLimits().connectTimeout(), contract.httpLimits().readTimeout(), maxBodyBytes, onRequest);
     }
 
     // Ignores case and separators, because an environment variable has an underscore for both a hyphen and a dot.

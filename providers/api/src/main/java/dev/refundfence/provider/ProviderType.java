@@ -17,7 +17,7 @@ public interface ProviderType {
     ProviderContract contract();
 
     /** The default of the setting {@code base-url}; null if it must be set. */
-    default @Nullable URI address() {
+    default @Nullable URI defaultBaseUrl() {
         return null;
     }
 
@@ -25,10 +25,10 @@ public interface ProviderType {
      * Validates the settings that only this type knows, and returns the errors. Each begins with its key and says the
      * fix, such as {@code "api-key must be a secret key"}. None may contain a value, which could be a secret.
      */
-    List<String> faults(ProviderSettings settings);
+    List<String> validate(ProviderSettings settings);
 
     /** Whether its refund requests carry {@link RefundLabels}. If not, the application refuses the settings that ask for them. */
-    default boolean takesLabels() {
+    default boolean supportsLabels() {
         return false;
     }
 
@@ -40,7 +40,7 @@ public interface ProviderType {
      *
      * @throws IllegalArgumentException with what the secrets must be, and without them
      */
-    default WebhookReader webhooks(ProviderSettings settings) {
+    default WebhookReader webhookReader(ProviderSettings settings) {
         throw new IllegalArgumentException("must not be set, because this provider sends no webhooks");
     }
 
@@ -50,7 +50,7 @@ public interface ProviderType {
     }
 
     /** The address of a payment in its dashboard, with {@code {payment}} for the payment's id; null if it has none. */
-    default @Nullable String dashboard(ProviderSettings settings) {
+    default @Nullable String dashboardUrl(ProviderSettings settings) {
         return null;
     }
 }

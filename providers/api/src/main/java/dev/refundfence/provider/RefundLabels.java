@@ -1,6 +1,6 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.CallOrder.ShopFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,9 +51,9 @@ public record RefundLabels(String orderNumber, String reason) {
                 .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
     }
 
-    /** Validates {@code order-number-from} and {@code send-reason}, in the form of {@link ProviderType#faults}. */
-    public static List<String> faults(ProviderType type, ProviderSettings settings) {
-        if (!type.takesLabels()) {
+    /** Validates {@code order-number-from} and {@code send-reason}, in the form of {@link ProviderType#validate}. */
+    public static List<String> validate(ProviderType type, ProviderSettings settings) {
+        if (!type.supportsLabels()) {
             return Stream.of(ORDER_NUMBER_FROM, SEND_REASON)
                     .filter(key -> !settings.get(key).matches("(false)?"))
                     .map(key -> key + " must not be set, because a refund at " + type.name() + " has no field for it")
@@ -72,12 +72,12 @@ public record RefundLabels(String orderNumber, String reason) {
 
     /** The order number, cut to that many characters. */
     public String orderNumber(int maxLength) {
-        return Bounded.text(orderNumber, maxLength);
+        return Truncate.text(orderNumber, maxLength);
     }
 
     /** The reason, cut to that many characters. */
     public String reason(int maxLength) {
-        return Bounded.text(reason, maxLength);
+        return Truncate.text(reason, maxLength);
     }
 
     /**
@@ -85,7 +85,7 @@ public record RefundLabels(String orderNumber, String reason) {
      * {@code maxLength} characters, and each character outside {@code A-Z a-z 0-9 . _ # -} becomes an underscore.
      */
     public String reference(String uniquePart, int maxLength) {
-        return Bounded.text(orderNumber.replaceAll("[^A-Za-z0-9._#-]", "_"), maxLength - uniquePart.length() - 1) + "/"
+        return Truncate.text(orderNumber.replaceAll("[^A-Za-z0-9._#-]", "_"), maxLength - uniquePart.length() - 1) + "/"
                 + uniquePart;
     }
 

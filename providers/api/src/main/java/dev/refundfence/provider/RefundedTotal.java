@@ -1,6 +1,6 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import java.util.Map;
 
@@ -20,7 +20,7 @@ public record RefundedTotal(Capture capture, long minor, boolean pending, Map<St
     /** Throws {@link IllegalArgumentException} for a total below zero or above {@link Money#MAX_MINOR}, or that is not the sum of the list. */
     public RefundedTotal {
         listed = Map.copyOf(listed);
-        evidence = Bounded.text(evidence, LONGEST_EVIDENCE);
+        evidence = Truncate.text(evidence, LONGEST_EVIDENCE);
         long sum = listed.values().stream().mapToLong(Long::longValue).sum();
         if (minor < 0 || minor > Money.MAX_MINOR || (!listed.isEmpty() && sum != minor)) {
             throw new IllegalArgumentException("a refunded total must be an amount, and the sum of its refunds");

@@ -1,6 +1,6 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none
  * @param hint what the reply says about other money that has left the payment; null if nothing
  * @param reason the provider's own sentence about a refusal, a failure or an error; null if it gave none. A blank one
- *     becomes null, and a long one is cut to {@link #REASON_LENGTH}. It may quote personal data, so it is shown to
+ *     becomes null, and a long one is cut to {@link #MAX_REASON_LENGTH}. It may quote personal data, so it is shown to
  *     operators only, and is never put into a {@link ProviderOutcome}, which reaches logs, Temporal and callers
  */
 public record Reply(
@@ -28,10 +28,10 @@ public record Reply(
         @Nullable String reason) {
 
     /** The length of the column that holds the reason. */
-    public static final int REASON_LENGTH = 500;
+    public static final int MAX_REASON_LENGTH = 500;
 
     public Reply {
-        reason = reason == null || reason.isBlank() ? null : Bounded.text(reason.strip(), REASON_LENGTH);
+        reason = reason == null || reason.isBlank() ? null : Truncate.text(reason.strip(), MAX_REASON_LENGTH);
     }
 
     /** A reply without a hint or a reason. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the provider's id; at most 255 characters
  * @param providerPaymentIds none, one or two ids of its payment, each in the form in which a payment is registered
  * @param amount null if unknown; an amount outside 1 to {@link Money#MAX_MINOR} becomes null
- * @param madeBy the latest time at which the provider can have created the refund, by its clock and rounded down to
+ * @param createdNoLaterThan the latest time at which the provider can have created the refund, by its clock and rounded down to
  *     that clock's precision; null if unknown
  */
 public record ReportedRefund(
@@ -20,10 +20,10 @@ public record ReportedRefund(
         List<String> providerPaymentIds,
         @Nullable Money amount,
         Status status,
-        @Nullable Instant madeBy) {
+        @Nullable Instant createdNoLaterThan) {
 
     /** The length of the columns that hold the ids. */
-    public static final int LONGEST_ID = 255;
+    public static final int MAX_ID_LENGTH = 255;
 
     /** Takes a copy. Throws {@link IllegalArgumentException} for more than two payment ids. */
     public ReportedRefund {

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param amount what moved
  * @param status the refund's status in the file
  * @param providerPaymentIds the ids under which the provider knows the payment; at most two, none if the file has none
- * @param entry tells two bookings of the same refund apart, such as Stripe's balance transaction id. It is the same in
+ * @param bookingId tells two bookings of the same refund apart, such as Stripe's balance transaction id. It is the same in
  *     every file that shows that booking; empty if the file has nothing of the kind
  * @param mayBeConverted whether the amount is in the currency of the payout, which need not be the customer's
- * @param at when the provider booked it; null if the file does not say
+ * @param bookedAt when the provider booked it; null if the file does not say
  */
 public record SettlementLine(
         long line,
@@ -31,9 +31,9 @@ public record SettlementLine(
         Money amount,
         Status status,
         List<String> providerPaymentIds,
-        String entry,
+        String bookingId,
         boolean mayBeConverted,
-        @Nullable Instant at) {
+        @Nullable Instant bookedAt) {
 
     private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
 
@@ -82,7 +82,7 @@ public record SettlementLine(
         CHARGEBACK_REVERSED;
 
         /** Whether the line is about a dispute, and not about a refund. */
-        public boolean isOfDispute() {
+        public boolean isDispute() {
             return this == CHARGEBACK || this == CHARGEBACK_REVERSED;
         }
 
@@ -98,17 +98,17 @@ public record SettlementLine(
     }
 
     /** This line, which must be about a refund, as an event that can be matched with one of our refunds. */
-    public ProviderEvent event() {
+    public ProviderEvent toEvent() {
         return new ProviderEvent(
                 String.valueOf(line),
-                new ProviderEvent.About(providerKey, providerRefundId),
+                new ProviderEvent.RefundRef(providerKey, providerRefundId),
                 this::meaning,
                 new Reply(status.word(), amount, "{}"),
-                reported());
+                toReportedRefund());
     }
 
     /** The money of this line, as it is recorded if it belongs to none of our refunds. */
-    public ReportedRefund reported() {
+    public ReportedRefund toReportedRefund() {
         return new ReportedRefund(
                 providerRefundId,
                 providerPaymentIds,

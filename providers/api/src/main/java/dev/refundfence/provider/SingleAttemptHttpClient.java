@@ -46,7 +46,7 @@ public final class SingleAttemptHttpClient {
     private final int maxBodyBytes;
     private final Runnable onRequest;
 
-    /** See {@link ProviderSettings#http}. */
+    /** See {@link ProviderSettings#newHttpClient}. */
     SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout, int maxBodyBytes, Runnable onRequest) {
         this.onRequest = onRequest;
         this.connectTimeout = connectTimeout;

@@ -27,7 +27,7 @@ public final class WholeDollars {
      * The amount in whole dollars. Throws {@link IllegalArgumentException} for another currency, for an amount with
      * cents, and for less than a dollar.
      */
-    public static long of(Money amount) {
+    public static long toDollars(Money amount) {
         if (!amount.currency().equals(TWD) || amount.minor() <= 0 || amount.minor() % CENTS != 0) {
             throw new IllegalArgumentException("this provider takes only whole dollars of TWD, not " + amount);
         }

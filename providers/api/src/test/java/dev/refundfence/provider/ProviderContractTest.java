@@ -7,10 +7,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ class ProviderContractTest {
     private static final Duration OK = Duration.ofSeconds(1);
     private static final Duration NEGATIVE = Duration.ofNanos(-1);
     private static final List<Duration> POLLING = List.of(OK);
-    private static final List<Way> BY_KEY = List.of(Way.MERCHANT_REFERENCE);
+    private static final List<LookupWay> BY_KEY = List.of(LookupWay.MERCHANT_REFERENCE);
 
     /** An impossible promise, and the key that its message must name. */
     record Wrong(String field, ThrowingCallable made) {
@@ -43,7 +43,7 @@ class ProviderContractTest {
                 new Wrong("key-life", () -> key(52, Duration.ofDays(36_501), Resend.NO_PROMISE)),
                 new Wrong("key-life", () -> key(52, OK, Resend.NO_KEY)),
                 new Wrong("key-length", () -> new KeyPromise(Alphabet.UUID, 35, OK, Resend.NO_PROMISE)),
-                new Wrong("lookup-ways", () -> LookupPromise.by(Way.PROVIDER_ID, Way.PROVIDER_ID)),
+                new Wrong("lookup-ways", () -> LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.PROVIDER_ID)),
                 new Wrong("visibility-delay", () -> new LookupPromise(BY_KEY, NEGATIVE, 1, OK, 1)),
                 new Wrong("not-found-times", () -> new LookupPromise(BY_KEY, OK, 0, OK, 1)),
                 new Wrong("not-found-span", () -> new LookupPromise(BY_KEY, OK, 1, NEGATIVE, 1)),
@@ -53,8 +53,8 @@ class ProviderContractTest {
                 new Wrong("polling", () -> new TimeLimits(OK, List.of(OK, Duration.ZERO), OK, OK)),
                 new Wrong("pending-for", () -> new TimeLimits(OK, POLLING, NEGATIVE, OK)),
                 new Wrong("unknown-for", () -> new TimeLimits(OK, POLLING, OK, NEGATIVE)),
-                new Wrong("connect-timeout", () -> new Wire(Duration.ZERO, OK, 1)),
-                new Wrong("read-timeout", () -> new Wire(OK, Duration.ZERO, 1)),
+                new Wrong("connect-timeout", () -> new HttpLimits(Duration.ZERO, OK, 1)),
+                new Wrong("read-timeout", () -> new HttpLimits(OK, Duration.ZERO, 1)),
                 new Wrong("exponents", () -> withExponents(Map.of("euro", 2))),
                 new Wrong("exponents.EUR", () -> withExponents(Map.of("EUR", 5))),
                 new Wrong("exponents.EUR", () -> withExponents(Map.of("EUR", -1))));
@@ -72,21 +72,21 @@ class ProviderContractTest {
     @ParameterizedTest
     @ValueSource(doubles = {0, -1, Double.NaN, Double.POSITIVE_INFINITY})
     void a_rate_that_is_never_or_for_ever_is_refused(double rate) {
-        assertThatThrownBy(() -> new Wire(OK, OK, rate)).hasMessageStartingWith("calls-per-second must ");
+        assertThatThrownBy(() -> new HttpLimits(OK, OK, rate)).hasMessageStartingWith("calls-per-second must ");
     }
 
     @Test
     void the_last_polling_delay_repeats() {
-        assertThat(ProviderContract.SILENT.timeLimits().pollAfter(0)).isEqualTo(Duration.ofMinutes(1));
-        assertThat(ProviderContract.SILENT.timeLimits().pollAfter(2)).isEqualTo(Duration.ofHours(1));
-        assertThat(ProviderContract.SILENT.timeLimits().pollAfter(99)).isEqualTo(Duration.ofHours(1));
+        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelay(0)).isEqualTo(Duration.ofMinutes(1));
+        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelay(2)).isEqualTo(Duration.ofHours(1));
+        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().pollDelay(99)).isEqualTo(Duration.ofHours(1));
     }
 
     @Test
     void a_resend_must_begin_while_it_can_still_arrive_inside_the_keys_life() {
         Duration margin = Duration.ofSeconds(2 + 6 + 3600);
 
-        assertThat(resending(Resend.REPLAYS_ACCEPTED).margin()).isEqualTo(margin);
+        assertThat(resending(Resend.REPLAYS_ACCEPTED).resendMargin()).isEqualTo(margin);
         assertThat(resending(Resend.REPLAYS_ACCEPTED).resendWindow())
                 .isEqualTo(Duration.ofHours(24).minus(margin));
         assertThat(resending(Resend.NO_PROMISE).resendWindow()).isZero();
@@ -99,35 +99,35 @@ class ProviderContractTest {
 
     @Test
     void an_undocumented_promise_has_the_safe_default() {
-        assertThat(ProviderContract.SILENT.resendWindow()).isZero();
-        assertThat(ProviderContract.SILENT.lookup().findsWithoutId()).isFalse();
-        assertThat(ProviderContract.SILENT.timeLimits().maxInFlight()).isEqualTo(Duration.ofHours(1));
-        assertThat(ProviderContract.SILENT.terms()).isEqualTo(new Terms(false, false, Map.of()));
+        assertThat(ProviderContract.NO_GUARANTEES.resendWindow()).isZero();
+        assertThat(ProviderContract.NO_GUARANTEES.lookup().findsWithoutId()).isFalse();
+        assertThat(ProviderContract.NO_GUARANTEES.timeLimits().maxInFlight()).isEqualTo(Duration.ofHours(1));
+        assertThat(ProviderContract.NO_GUARANTEES.capabilities()).isEqualTo(new Capabilities(false, false, Map.of()));
     }
 
     @Test
     void the_most_trusted_way_that_is_open_is_taken() {
-        LookupPromise promise = LookupPromise.by(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT);
+        LookupPromise promise = LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT);
 
-        assertThat(promise.way(true)).contains(Way.PROVIDER_ID);
-        assertThat(promise.way(false)).contains(Way.LIST_BY_PAYMENT);
-        assertThat(LookupPromise.by(Way.PROVIDER_ID).way(false)).isEmpty();
-        assertThat(LookupPromise.by(Way.LIST_BY_PAYMENT, Way.PROVIDER_ID).way(true))
-                .contains(Way.LIST_BY_PAYMENT);
+        assertThat(promise.bestWay(true)).contains(LookupWay.PROVIDER_ID);
+        assertThat(promise.bestWay(false)).contains(LookupWay.LIST_BY_PAYMENT);
+        assertThat(LookupPromise.by(LookupWay.PROVIDER_ID).bestWay(false)).isEmpty();
+        assertThat(LookupPromise.by(LookupWay.LIST_BY_PAYMENT, LookupWay.PROVIDER_ID).bestWay(true))
+                .contains(LookupWay.LIST_BY_PAYMENT);
     }
 
     private static KeyPromise key(int length, Duration life, Resend resend) {
         return new KeyPromise(Alphabet.LETTERS_AND_DIGITS, length, life, resend);
     }
 
-    private static Terms withExponents(Map<String, Integer> exponents) {
-        return new Terms(false, true, exponents);
+    private static Capabilities withExponents(Map<String, Integer> exponents) {
+        return new Capabilities(false, true, exponents);
     }
 
     /** A key lives for a day, a request takes six seconds at most, and it may be in flight for an hour. */
     private static ProviderContract resending(Resend resend) {
-        return ProviderContract.SILENT
+        return ProviderContract.NO_GUARANTEES
                 .with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, Duration.ofHours(24), resend))
-                .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(3), 10));
+                .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 10));
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProviderKeyTest {
 
     private static ProviderKey key(String scope, String operationKey, int length) {
-        return ProviderKey.of(new RefundKey(new Scope(scope), new OperationKey(operationKey)), length);
+        return ProviderKey.derive(new RefundKey(new Scope(scope), new OperationKey(operationKey)), length);
     }
 
     // Computed by Python: base32(sha256(scope + NUL + operation key)), lower case, without padding.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
@@ -66,7 +66,7 @@ class PaymentsWithAPastTest {
         assertThat(gateway.findPayment(payment)).isEqualTo(new FoundPayment(payment, WHOLE));
         assertThatThrownBy(() -> gateway.findPayment(fake.paymentId(2)))
                 .isInstanceOfSatisfying(
-                        UnreadPaymentException.class,
+                        PaymentReadException.class,
                         unread -> assertThat(unread.notSent().reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND));
     }
 
@@ -91,9 +91,9 @@ class PaymentsWithAPastTest {
         assertThat(fake.events()).isEmpty();
         assertThat(read(payment).refunds())
                 .map(ProviderEvent::refund)
-                .map(refund -> List.of(refund.providerRefundId(), refund.amount(), refund.madeBy()))
+                .map(refund -> List.of(refund.providerRefundId(), refund.amount(), refund.createdNoLaterThan()))
                 .containsExactly(List.of(id, PART, LONG_AGO));
-        fake.giveBack(payment);
+        fake.returnRefunds(payment);
         assertThat(gateway.find(id).reports().getFirst().refund().status()).isEqualTo(Status.FAILED);
     }
 
@@ -103,7 +103,7 @@ class PaymentsWithAPastTest {
         start(name);
         fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
 
-        assertThat(((PaymentRead.Shown) read(payment).read()).total().minor()).isEqualTo(PART.minor());
+        assertThat(((PaymentRead.Described) read(payment).read()).total().minor()).isEqualTo(PART.minor());
     }
 
     @ParameterizedTest
@@ -111,14 +111,14 @@ class PaymentsWithAPastTest {
     void the_webhook_of_its_failure_names_another_systems_refund_by_its_id(String name) throws IOException {
         start(name);
         String id = fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, true);
-        fake.giveBack(payment);
+        fake.returnRefunds(payment);
 
         assertThat(fake.events()).hasSize(2);
         Webhook webhook = fake.signed(fake.events().getLast());
         ProviderEvent event = ((WebhookMessage.Authentic)
-                        account.hear(webhook.headers(), webhook.body()).getFirst())
+                        account.readWebhook(webhook.headers(), webhook.body()).getFirst())
                 .event();
-        assertThat(event.about()).isEqualTo(new ProviderEvent.About(null, id));
+        assertThat(event.refundRef()).isEqualTo(new ProviderEvent.RefundRef(null, id));
         assertThat(event.refund().status()).isEqualTo(Status.FAILED);
     }
 
@@ -157,10 +157,10 @@ class PaymentsWithAPastTest {
         assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(charge, WHOLE));
         assertThat(gateway.send(order).outcome()).isInstanceOf(Succeeded.class);
         assertThat(fake.moved(charge)).containsExactly(PART.minor());
-        assertThat(gateway.lookUp(order, Way.LIST_BY_PAYMENT).outcome()).isInstanceOf(Succeeded.class);
+        assertThat(gateway.lookUp(order, LookupWay.LIST_BY_PAYMENT).outcome()).isInstanceOf(Succeeded.class);
         fake.dispute(charge, "needs_response");
-        var shown = (PaymentRead.Shown) account.read(order).read();
-        assertThat(shown.refunds()).isEqualTo(PaymentRead.Refunds.INCLUDE_THIS_ONE);
+        var shown = (PaymentRead.Described) account.read(order).read();
+        assertThat(shown.coverage()).isEqualTo(PaymentRead.RefundCoverage.CONTAINS_THIS_REFUND);
         assertThat(shown.disputeOpen()).isTrue();
     }
 
@@ -169,7 +169,7 @@ class PaymentsWithAPastTest {
         start("stripe");
         ((StandInStripe) fake).captureForSeller("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
 
-        assertThat(((PaymentRead.Shown) read("ch_old").read()).split()).isEqualTo(PaymentRead.Split.TRANSFER);
+        assertThat(((PaymentRead.Described) read("ch_old").read()).split()).isEqualTo(PaymentRead.Split.TRANSFER);
     }
 
     @Test

@@ -57,9 +57,9 @@ class RefundLabelsTest {
         assertThat(order(account("payment-id", "false"), FIELDS, 100).sentRequest())
                 .contains("pay-7")
                 .doesNotContainIgnoringCase("return");
-        assertThat(RefundLabels.faults(type, account("payment-id", "true").settings()))
+        assertThat(RefundLabels.validate(type, account("payment-id", "true").settings()))
                 .isEmpty();
-        assertThat(RefundLabels.faults(type, account("order", "yes").settings()))
+        assertThat(RefundLabels.validate(type, account("order", "yes").settings()))
                 .satisfiesExactly(
                         fault -> assertThat(fault).startsWith("order-number-from"),
                         fault -> assertThat(fault).startsWith("send-reason"));
@@ -77,9 +77,9 @@ class RefundLabelsTest {
             assertThat(account.gateway().send(order).outcome()).isInstanceOfAny(Succeeded.class, Pending.class);
             Webhook webhook = provider.signed(provider.events().getLast());
             ProviderEvent event = ((WebhookMessage.Authentic)
-                            account.hear(webhook.headers(), webhook.body()).getFirst())
+                            account.readWebhook(webhook.headers(), webhook.body()).getFirst())
                     .event();
-            assertThat(event.about().providerKey())
+            assertThat(event.refundRef().providerKey())
                     .isEqualTo(order.providerKey().value());
             assertThat(event.reply().payload() + order).doesNotContain("退");
         }

@@ -111,7 +111,7 @@ public abstract class ProviderRecords {
     }
 
     /** Adds a refund as if it had been made in the provider's dashboard. */
-    public synchronized void refundByHand(String payment, long amount) {
+    public synchronized void refundInDashboard(String payment, long amount) {
         addRefund(payment, amount, Map.of(), initialStatus());
     }
 
@@ -122,7 +122,7 @@ public abstract class ProviderRecords {
     }
 
     /** The bank returns all of this payment's refunds. */
-    public void giveBack(String payment) {
+    public void returnRefunds(String payment) {
         setStatus(payment, statusNames.unpaid().getFirst());
     }
 
@@ -138,12 +138,12 @@ public abstract class ProviderRecords {
     }
 
     /** Moves the provider's clock forward, so that idempotency keys and access tokens expire. */
-    public synchronized void passTime(Duration time) {
+    public synchronized void advanceClock(Duration time) {
         clockOffset = clockOffset.plus(time);
     }
 
     /** Replaces the provider's clock. */
-    public synchronized void use(InstantSource other) {
+    public synchronized void useClock(InstantSource other) {
         clock = other;
     }
 

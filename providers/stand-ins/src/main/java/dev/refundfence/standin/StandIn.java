@@ -55,7 +55,7 @@ public abstract class StandIn extends ProviderRecords implements AutoCloseable {
     }
 
     /** A way in which the fake can break the provider's contract, for every request. */
-    public enum Breach {
+    public enum ContractViolation {
         REFUSES_CREDENTIALS,
         REFUNDS_A_HUNDREDFOLD,
         IGNORES_KEYS,
@@ -97,7 +97,7 @@ public abstract class StandIn extends ProviderRecords implements AutoCloseable {
     private final Map<String, Integer> hiddenListings = new HashMap<>();
     private final Set<String> unfunded = new HashSet<>();
     private final Map<String, Runnable> beforeReply = new ConcurrentHashMap<>();
-    private final Set<Breach> violations = ConcurrentHashMap.newKeySet();
+    private final Set<ContractViolation> violations = ConcurrentHashMap.newKeySet();
     private final List<String> events = new ArrayList<>();
     private volatile Consumer<String> beforeRefund = payment -> {};
     private volatile BiConsumer<Request, Reply> observer = (request, reply) -> {};
@@ -216,7 +216,7 @@ public abstract class StandIn extends ProviderRecords implements AutoCloseable {
     }
 
     /** From now on the fake breaks its contract in this way. */
-    public void commit(Breach violation) {
+    public void violate(ContractViolation violation) {
         violations.add(violation);
     }
 
@@ -239,7 +239,7 @@ public abstract class StandIn extends ProviderRecords implements AutoCloseable {
     }
 
     /** The merchant's balance does not cover this payment's refunds, until {@link #topUp}. */
-    public synchronized void lackFunds(String payment) {
+    public synchronized void simulateLowBalance(String payment) {
         unfunded.add(payment);
     }
 
@@ -287,23 +287,23 @@ public abstract class StandIn extends ProviderRecords implements AutoCloseable {
     }
 
     final Reply createRefund(Order order, String status) {
-        long amount = order.amount() * (violates(Breach.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
+        long amount = order.amount() * (violates(ContractViolation.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
         return successReply(
-                addRefund(order.payment(), amount, violates(Breach.DROPS_REFERENCES) ? Map.of() : order.references(), status));
+                addRefund(order.payment(), amount, violates(ContractViolation.DROPS_REFERENCES) ? Map.of() : order.references(), status));
     }
 
     /** The payment's refunds as a list shows them, newest first. */
     final List<Refund> listRefunds(String payment) {
-        boolean hides = hiddenListings.merge(payment, -1, Integer::sum) >= 0 || violates(Breach.LISTS_NOTHING);
+        boolean hides = hiddenListings.merge(payment, -1, Integer::sum) >= 0 || violates(ContractViolation.LISTS_NOTHING);
         return hides ? List.of() : refundsOf(payment).reversed();
     }
 
-    /** The refund that a read by its id finds; always empty under {@link Breach#FINDS_NO_ID}. */
+    /** The refund that a read by its id finds; always empty under {@link ContractViolation#FINDS_NO_ID}. */
     final Optional<Refund> findRefund(String id) {
-        return refund(id).filter(found -> !violates(Breach.FINDS_NO_ID));
+        return refund(id).filter(found -> !violates(ContractViolation.FINDS_NO_ID));
     }
 
-    final boolean violates(Breach violation) {
+    final boolean violates(ContractViolation violation) {
         return violations.contains(violation);
     }
 
@@ -315,7 +315,7 @@ public abstract class StandIn extends ProviderRecords implements AutoCloseable {
         String body = event.apply(events.size());
         events.add(body);
         URI address = receiver;
-        if (address != null && !violates(Breach.SENDS_NO_WEBHOOKS) && !threads.isShutdown()) {
+        if (address != null && !violates(ContractViolation.SENDS_NO_WEBHOOKS) && !threads.isShutdown()) {
             threads.execute(() -> deliver(body, address));
         }
     }
@@ -378,7 +378,7 @@ public abstract class StandIn extends ProviderRecords implements AutoCloseable {
 
     private Reply refund(Order order) {
         Fault fault = faults.getOrDefault(order.payment(), new ArrayDeque<>()).poll();
-        StoredReply stored = violates(Breach.IGNORES_KEYS) ? null : keys.get(order.key());
+        StoredReply stored = violates(ContractViolation.IGNORES_KEYS) ? null : keys.get(order.key());
         if (stored != null && !stored.until().isAfter(now())) {
             stored = null;
         }

@@ -73,7 +73,7 @@ public final class StandInAdyen extends StandIn {
      *     reference, value, currency, event code and success
      */
     public String event(String... fields) {
-        byte[] key = HexFormat.of().parseHex(violates(Breach.SIGNS_WRONGLY) ? "00" : HMAC_KEY);
+        byte[] key = HexFormat.of().parseHex(violates(ContractViolation.SIGNS_WRONGLY) ? "00" : HMAC_KEY);
         return """
             {"live":"false","notificationItems":[{"NotificationRequestItem":{"additionalData":{"hmacSignature":"%s"},\
             "pspReference":"%s",%s"merchantAccountCode":"%s","merchantReference":"%s","amount":{"value":%s,"currency":"%s"},\
@@ -137,7 +137,7 @@ public final class StandInAdyen extends StandIn {
 
     @Override
     boolean isAuthenticated(Request request) {
-        return request.header("x-api-key").equals(API_KEY) && !violates(Breach.REFUSES_CREDENTIALS);
+        return request.header("x-api-key").equals(API_KEY) && !violates(ContractViolation.REFUSES_CREDENTIALS);
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class StandInEcPay extends StandInWithoutKeys {
         String given = fields.remove("CheckMacValue");
         return MERCHANT.equals(fields.get("MerchantID"))
                 && checkMacValue(fields).equals(given)
-                && !violates(Breach.REFUSES_CREDENTIALS);
+                && !violates(ContractViolation.REFUSES_CREDENTIALS);
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class StandInLinePay extends StandInWithoutKeys {
     boolean isAuthenticated(Request request) {
         String nonce = request.header("x-line-authorization-nonce");
         String content = request.isPost() ? request.body() : "transactionId=" + transactionId(request);
-        return !violates(Breach.REFUSES_CREDENTIALS)
+        return !violates(ContractViolation.REFUSES_CREDENTIALS)
                 && !nonce.isEmpty()
                 && request.header("x-line-channelid").equals(CHANNEL_ID)
                 && request.header("x-line-authorization").equals(signature(request.path() + content + nonce));

@@ -53,7 +53,7 @@ public final class StandInNewebPay extends StandInWithoutKeys {
 
     @Override
     boolean isAuthenticated(Request request) {
-        if (violates(Breach.REFUSES_CREDENTIALS)) {
+        if (violates(ContractViolation.REFUSES_CREDENTIALS)) {
             return false;
         }
         Map<String, String> fields = Request.parseForm(request.body());

@@ -76,7 +76,7 @@ public final class StandInPayPal extends StandIn {
 
     @Override
     public Webhook signed(String event) {
-        return signed(event, violates(Breach.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
+        return signed(event, violates(ContractViolation.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
     }
 
     /** Signs an event's body for the webhook with that id, as of that time. */
@@ -281,7 +281,7 @@ public final class StandInPayPal extends StandIn {
 
     private Reply token(Request request) {
         String login = Base64.getEncoder().encodeToString((CLIENT + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
-        if (!request.header("authorization").equals("Basic " + login) || violates(Breach.REFUSES_CREDENTIALS)) {
+        if (!request.header("authorization").equals("Basic " + login) || violates(ContractViolation.REFUSES_CREDENTIALS)) {
             return new Reply(401, "{\"error\":\"invalid_client\"}");
         }
         String token = UUID.randomUUID().toString();

@@ -55,7 +55,7 @@ public final class StandInStripe extends StandIn {
     public Webhook signed(String event) {
         long now = Instant.now().getEpochSecond();
         String signature =
-                Webhook.hexHmac(violates(Breach.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
+                Webhook.hexHmac(violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
         return new Webhook(Map.of("stripe-signature", "t=" + now + ",v1=" + signature), event);
     }
 
@@ -63,10 +63,10 @@ public final class StandInStripe extends StandIn {
      * Adds a partly captured payment as Stripe showed it before API version 2025-03-31: the uncaptured {@code rest}
      * appears as its first refund. Example: 60.00 captured of 100.00 shows a refund of 40.00.
      */
-    public synchronized void capturePart(String payment, long captured, long rest, String currency) {
+    public synchronized void capturePartWithRestAsRefund(String payment, long captured, long rest, String currency) {
         capture(payment, captured, currency);
         uncapturedAmounts.put(payment, rest);
-        refundByHand(payment, rest);
+        refundInDashboard(payment, rest);
     }
 
     /** Adds a refund that another system made {@code ago} before now, and sends its event. */
@@ -101,12 +101,12 @@ public final class StandInStripe extends StandIn {
     }
 
     /** This payment's refunds are shown in another currency than the payment. */
-    public synchronized void refundIn(String payment, String currency) {
+    public synchronized void showRefundsInCurrency(String payment, String currency) {
         refundCurrencies.put(payment, currency);
     }
 
     /** Every reply and event shows this payment's refunds with this many minor units more than was refunded. */
-    public synchronized void overstate(String payment, long more) {
+    public synchronized void overstateRefunds(String payment, long more) {
         overstated.put(payment, more);
     }
 
@@ -126,7 +126,7 @@ public final class StandInStripe extends StandIn {
     }
 
     /** From now on this payment's refunds that are pending or have failed show this as their {@code pending_reason} or {@code failure_reason}. */
-    public synchronized void giveReason(String payment, String reason) {
+    public synchronized void setRefundReason(String payment, String reason) {
         reasons.put(payment, reason);
     }
 
@@ -159,7 +159,7 @@ public final class StandInStripe extends StandIn {
 
     @Override
     boolean isAuthenticated(Request request) {
-        return request.header("authorization").startsWith("Bearer sk_test_") && !violates(Breach.REFUSES_CREDENTIALS);
+        return request.header("authorization").startsWith("Bearer sk_test_") && !violates(ContractViolation.REFUSES_CREDENTIALS);
     }
 
     @Override

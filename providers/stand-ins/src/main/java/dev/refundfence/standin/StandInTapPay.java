@@ -43,7 +43,7 @@ public final class StandInTapPay extends StandInWithoutKeys {
 
     @Override
     boolean isAuthenticated(Request request) {
-        return !violates(Breach.REFUSES_CREDENTIALS)
+        return !violates(ContractViolation.REFUSES_CREDENTIALS)
                 && request.isPost()
                 && request.header("x-api-key").equals(PARTNER_KEY)
                 && request.json().path("partner_key").asText().equals(PARTNER_KEY);
@@ -75,7 +75,7 @@ public final class StandInTapPay extends StandInWithoutKeys {
         if (!payments.containsKey(order.payment())) {
             return error(CommonError.NOT_FOUND);
         }
-        if (!key.isEmpty() && usedKeys.contains(key) && !violates(Breach.IGNORES_KEYS)) {
+        if (!key.isEmpty() && usedKeys.contains(key) && !violates(ContractViolation.IGNORES_KEYS)) {
             return error(CommonError.KEY_IN_USE);
         }
         if (!isCaptured(order.payment())) {

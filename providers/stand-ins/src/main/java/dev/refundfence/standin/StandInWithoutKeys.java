@@ -53,7 +53,7 @@ public abstract class StandInWithoutKeys extends StandIn {
      * Sets how long a new refund stays pending, at a provider that has pending refunds (by default one second), and how
      * long it stays invisible to reads (by default not at all).
      */
-    public synchronized void takeTime(Duration pending, Duration invisible) {
+    public synchronized void setDelays(Duration pending, Duration invisible) {
         pendingFor = pending;
         visibleAfter = invisible;
     }

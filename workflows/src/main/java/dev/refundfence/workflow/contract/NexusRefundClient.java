@@ -92,7 +92,7 @@ public final class NexusRefundClient implements RefundClient {
         return orders.cancel(
                 key,
                 (refund, signature) ->
-                        call(() -> service.cancel(RefundRuns.stored(refund).signed(signature))));
+                        call(() -> service.cancel(RefundRuns.keyOnly(refund).signed(signature))));
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class NexusRefundClient implements RefundClient {
     }
 
     private StatusOrder question(String key, long waitMs) {
-        return orders.question(key, Workflow.randomUUID().toString(), waitMs);
+        return orders.statusRequest(key, Workflow.randomUUID().toString(), waitMs);
     }
 
     /** Asks again if the answer's signature is wrong. That also happens if the secret is replaced during a wait. */
@@ -121,7 +121,7 @@ public final class NexusRefundClient implements RefundClient {
             String summary = call(operation);
             // The check is a side effect, so that a replay with a newer secret takes the same branch.
             if (summary == null || Workflow.sideEffect(Boolean.class, () -> orders.isGenuine(summary, question))) {
-                return orders.refund(summary, OrderSigner::documentOf);
+                return orders.parseStatus(summary, OrderSigner::documentOf);
             }
         }
         throw new NoAnswerException("the status was not written by the refund service", null);

@@ -47,40 +47,40 @@ public final class OrderSigner {
     }
 
     /** The signature that requests this refund. {@code order} has its reason and metadata in plain text. */
-    public String refund(RefundOrder order) {
+    public String signRefund(RefundOrder order) {
         return sign("refund", withoutSignature(order));
     }
 
     /** The signature that registers this payment. */
-    public String payment(PaymentOrder order) {
+    public String signPayment(PaymentOrder order) {
         return sign("payment", withoutSignature(order));
     }
 
     /** The signature that cancels this refund. */
-    public String cancel(RefundKey refund) {
+    public String signCancel(RefundKey refund) {
         return sign("cancel", refund.scope().value(), refund.operationKey().value());
     }
 
     /**
      * The signature that asks for a refund's status. The request's nonce makes it unique, so an old answer is useless.
      */
-    public String status(StatusOrder order) {
+    public String signStatus(StatusOrder order) {
         return sign("status", withoutSignature(order));
     }
 
     /** The signed answer to the status request with that signature: a MAC, a colon, and the refund's JSON. */
-    public String summary(String document, String signature) {
+    public String signAnswer(String document, String signature) {
         return sign("summary", signature, document) + ":" + document;
     }
 
-    /** The refund's JSON in the result of {@link #summary}. The MAC is not verified. */
+    /** The refund's JSON in the result of {@link #signAnswer}. The MAC is not verified. */
     public static String documentOf(String summary) {
         return summary.substring(summary.indexOf(':') + 1);
     }
 
     /** The request as it is sent through Temporal: signed, with reason and metadata encrypted. */
-    RefundOrder protect(RefundOrder order) {
-        String signature = refund(order);
+    RefundOrder signAndEncrypt(RefundOrder order) {
+        String signature = signRefund(order);
         RefundOrder signed = order.signed(signature);
         return signed.hasText()
                 ? signed.withText(null, null, encrypt(json(new Text(order.reason(), order.metadata())), signature))

@@ -23,7 +23,7 @@ public final class PaymentOrders {
     private static final Pattern PROVIDERS_ID = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
     /** The most earlier refunds of one payment. The payment stays locked while they are stored. */
-    public static final int MOST_EARLIER_REFUNDS = 500;
+    public static final int MAX_EARLIER_REFUNDS = 500;
 
     // An earlier date of a refund is a mistake, such as a zero timestamp or a wrong unit.
     private static final Instant EARLIEST_REFUND = Instant.parse("2000-01-01T00:00:00Z");
@@ -52,14 +52,14 @@ public final class PaymentOrders {
     }
 
     /** Converts a validated registration back to its unsigned wire form. */
-    public static PaymentOrder of(PaymentRequest request) {
+    public static PaymentOrder toWireForm(PaymentRequest request) {
         Money captured = request.captured();
         return new PaymentOrder(
                 request.scope().value(),
                 request.paymentId(),
-                request.at().provider(),
-                request.at().account(),
-                request.at().providerPaymentId(),
+                request.providerRef().provider(),
+                request.providerRef().account(),
+                request.providerRef().providerPaymentId(),
                 captured == null ? null : captured.minor(),
                 captured == null ? null : captured.currency(),
                 request.earlierRefunds(),
@@ -70,7 +70,7 @@ public final class PaymentOrders {
         return new PaymentRequest(
                 new Scope(order.scope()),
                 order.paymentId(),
-                new PaymentRequest.At(order.provider(), order.providerAccount(), order.providerPaymentId()),
+                new PaymentRequest.ProviderRef(order.provider(), order.providerAccount(), order.providerPaymentId()),
                 order.capturedMinor() == null || order.currency() == null
                         ? null
                         : new Money(order.capturedMinor(), order.currency()),
@@ -117,9 +117,9 @@ public final class PaymentOrders {
     }
 
     private static @Nullable Refused checkEarlierRefunds(List<EarlierRefund> refunds) {
-        if (refunds.size() > MOST_EARLIER_REFUNDS) {
+        if (refunds.size() > MAX_EARLIER_REFUNDS) {
             return bodyInvalid(
-                    "earlier_refunds must have at most " + MOST_EARLIER_REFUNDS + " entries; it has " + refunds.size());
+                    "earlier_refunds must have at most " + MAX_EARLIER_REFUNDS + " entries; it has " + refunds.size());
         }
         Set<String> keys = new HashSet<>();
         Set<String> ids = new HashSet<>();

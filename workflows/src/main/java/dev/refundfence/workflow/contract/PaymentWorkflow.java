@@ -9,7 +9,7 @@ import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers one payment. Each request starts its own run (see {@link WorkflowIds#newOf}), because an earlier run would
+ * Registers one payment. Each request starts its own run (see {@link WorkflowIds#newForPayment}), because an earlier run would
  * return an earlier request's result. The database detects repeats.
  */
 @WorkflowInterface

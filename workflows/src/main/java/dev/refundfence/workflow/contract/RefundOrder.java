@@ -91,7 +91,7 @@ public record RefundOrder(
     }
 
     /** A request that has only the refund's key. It starts the workflow of a stored refund, or cancels that refund. */
-    public static RefundOrder stored(String scope, String operationKey) {
+    public static RefundOrder keyOnly(String scope, String operationKey) {
         return of(scope, operationKey, "", 0, "");
     }
 }

@@ -55,7 +55,7 @@ public final class RefundOrders {
     }
 
     /** Converts a validated request back to its unsigned wire form. */
-    public static RefundOrder of(RefundRequest request) {
+    public static RefundOrder toWireForm(RefundRequest request) {
         Extras extras = request.extras();
         return new RefundOrder(
                 request.key().scope().value(),
@@ -66,26 +66,26 @@ public final class RefundOrders {
                 extras.reason(),
                 extras.metadata(),
                 extras.bulk(),
-                request.payment() == null ? null : PaymentOrders.of(request.payment()),
+                request.payment() == null ? null : PaymentOrders.toWireForm(request.payment()),
                 null,
                 null);
     }
 
-    /** The key of a request made by {@link RefundOrder#stored}; null for a full request, and for a malformed key. */
-    public static @Nullable RefundKey storedKey(RefundOrder order) {
-        boolean onlyNames = order.signed(null).equals(RefundOrder.stored(order.scope(), order.operationKey()));
+    /** The key of a request made by {@link RefundOrder#keyOnly}; null for a full request, and for a malformed key. */
+    public static @Nullable RefundKey keyIfKeyOnly(RefundOrder order) {
+        boolean onlyNames = order.signed(null).equals(RefundOrder.keyOnly(order.scope(), order.operationKey()));
         return onlyNames && checkKey(order) == null ? key(order) : null;
     }
 
     /** Describes even a malformed request: {@code 12.50 EUR of pay-1001}, or its key if it has nothing else. */
     public static String describe(RefundOrder order) {
-        return storedKey(order) == null
-                ? amount(order) + " of " + order.paymentId()
+        return keyIfKeyOnly(order) == null
+                ? describeAmount(order) + " of " + order.paymentId()
                 : order.scope() + "/" + order.operationKey();
     }
 
     /** The amount for display: {@code 12.50 EUR}, or minor units if the currency is unknown. */
-    public static String amount(RefundOrder order) {
+    public static String describeAmount(RefundOrder order) {
         return isMissing(order.currency()) || !Money.isCurrency(order.currency())
                 ? order.amountMinor() + " minor units of " + order.currency()
                 : new Money(order.amountMinor(), order.currency()).toString();

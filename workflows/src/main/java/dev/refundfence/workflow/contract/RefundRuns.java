@@ -58,7 +58,7 @@ final class RefundRuns {
     }
 
     CancelResult cancel(RefundKey key, String signature) {
-        RefundOrder stored = stored(key);
+        RefundOrder stored = keyOnly(key);
         return sendUpdate(id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
             return WorkflowClient.startUpdateWithStart(
@@ -71,7 +71,7 @@ final class RefundRuns {
     String status(StatusWorkflow.StatusOrder order, RefundKey key) {
         WorkflowOptions options = WorkflowOptions.newBuilder()
                 .setTaskQueue(TaskQueues.REFUNDS)
-                .setWorkflowId(WorkflowIds.ofStatus(key, String.valueOf(order.nonce())))
+                .setWorkflowId(WorkflowIds.forStatus(key, String.valueOf(order.nonce())))
                 // Without a time-out, status requests would pile up during an outage, and delay the refunds after it.
                 .setWorkflowExecutionTimeout(timeout.plusSeconds(1))
                 .setStaticSummary("STATUS of " + key)
@@ -81,7 +81,7 @@ final class RefundRuns {
 
     /** Waits until the refund's run has ended, or for {@code atMost}. Starts a run if none is open. */
     void awaitEnd(RefundKey key, Duration atMost) {
-        RefundOrder stored = stored(key);
+        RefundOrder stored = keyOnly(key);
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
         Deadline deadline = Deadline.of(atMost);
         try {
@@ -95,10 +95,10 @@ final class RefundRuns {
     RegisterResult register(PaymentOrder order, PaymentRequest request) {
         WorkflowOptions options = WorkflowOptions.newBuilder()
                 .setTaskQueue(TaskQueues.REFUNDS)
-                .setWorkflowId(WorkflowIds.newOf(request))
+                .setWorkflowId(WorkflowIds.newForPayment(request))
                 .setStaticSummary("PAYMENT "
                         + Objects.toString(
-                                request.captured(), "at " + request.at().provider()) + " as " + request.paymentId())
+                                request.captured(), "at " + request.providerRef().provider()) + " as " + request.paymentId())
                 .build();
         return runOnce(client.newWorkflowStub(PaymentWorkflow.class, options), order, RegisterResult.class);
     }
@@ -185,8 +185,8 @@ final class RefundRuns {
                 .build();
     }
 
-    static RefundOrder stored(RefundKey key) {
-        return RefundOrder.stored(key.scope().value(), key.operationKey().value());
+    static RefundOrder keyOnly(RefundKey key) {
+        return RefundOrder.keyOnly(key.scope().value(), key.operationKey().value());
     }
 
     /** A deadline on the monotonic clock. */

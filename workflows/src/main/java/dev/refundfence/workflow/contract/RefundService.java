@@ -28,7 +28,7 @@ public interface RefundService {
     @Nullable
     String status(StatusOrder order);
 
-    /** Cancels a refund. The request has only its key and a signature: see {@link RefundOrder#stored}. */
+    /** Cancels a refund. The request has only its key and a signature: see {@link RefundOrder#keyOnly}. */
     @Operation
     CancelResult cancel(RefundOrder stored);
 

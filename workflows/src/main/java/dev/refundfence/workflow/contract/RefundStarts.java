@@ -38,10 +38,10 @@ public final class RefundStarts {
                 .set(RefundSearchAttributes.PAYMENT_ID, request.paymentId())
                 .set(RefundSearchAttributes.AMOUNT_MINOR, request.amount().minor())
                 .build();
-        return options(request.key(), RefundOrders.of(request), attributes);
+        return options(request.key(), RefundOrders.toWireForm(request), attributes);
     }
 
-    /** Like {@link #options(RefundRequest)}, for {@link RefundOrder#stored}, whose payment and amount are not known yet. */
+    /** Like {@link #options(RefundRequest)}, for {@link RefundOrder#keyOnly}, whose payment and amount are not known yet. */
     static WorkflowOptions options(RefundKey key, RefundOrder stored) {
         return options(key, stored, attributes(key, RefundView.UNACCEPTED).build());
     }
@@ -50,7 +50,7 @@ public final class RefundStarts {
         String summary = summary(order);
         return WorkflowOptions.newBuilder()
                 .setTaskQueue(TaskQueues.REFUNDS)
-                .setWorkflowId(WorkflowIds.of(key))
+                .setWorkflowId(WorkflowIds.forRefund(key))
                 .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING)
                 .setWorkflowIdReusePolicy(WorkflowIdReusePolicy.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE)
                 .setStaticSummary(summary)
@@ -63,7 +63,7 @@ public final class RefundStarts {
     public static void wake(WorkflowClient client, RefundRequest request) {
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request, RefundView.STORED));
         BatchRequest signalWithStart = client.newSignalWithStartRequest();
-        signalWithStart.add(refund::run, RefundRuns.stored(request.key()));
+        signalWithStart.add(refund::run, RefundRuns.keyOnly(request.key()));
         signalWithStart.add(refund::wake);
         var unused = client.signalWithStart(signalWithStart);
     }
@@ -90,7 +90,7 @@ public final class RefundStarts {
                 .build();
         try {
             var unused = WorkflowClient.start(
-                    client.newWorkflowStub(RefundWorkflow.class, options)::run, RefundRuns.stored(request.key()));
+                    client.newWorkflowStub(RefundWorkflow.class, options)::run, RefundRuns.keyOnly(request.key()));
             return true;
         } catch (WorkflowExecutionAlreadyStarted runs) {
             return false;
@@ -105,7 +105,7 @@ public final class RefundStarts {
                         .build())
                 .terminate(CANCEL_REFUSED);
         RefundKey key = WorkflowIds.keyOf(workflowId);
-        RefundOrder stored = RefundRuns.stored(key);
+        RefundOrder stored = RefundRuns.keyOnly(key);
         var unused =
                 WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, stored))::run, stored);
     }

@@ -8,7 +8,7 @@ import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
 
-/** The workflow of one refund, with the id {@link WorkflowIds#of}. A run that starts for a closed refund returns the stored result. */
+/** The workflow of one refund, with the id {@link WorkflowIds#forRefund}. A run that starts for a closed refund returns the stored result. */
 @WorkflowInterface
 public interface RefundWorkflow {
 
@@ -29,7 +29,7 @@ public interface RefundWorkflow {
     /**
      * Cancels the refund if no send has begun, with the same write as over HTTP. May be sent as update-with-start.
      *
-     * @param signature see {@link OrderSigner#cancel}; null if unsigned
+     * @param signature see {@link OrderSigner#signCancel}; null if unsigned
      */
     @UpdateMethod(name = "cancel", description = "Takes the refund back if no send of it was ever begun.")
     CancelResult cancel(@Nullable String signature);

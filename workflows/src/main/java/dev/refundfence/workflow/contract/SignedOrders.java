@@ -36,16 +36,16 @@ final class SignedOrders {
     }
 
     Registration register(NewPayment payment, BiFunction<PaymentOrder, PaymentRequest, RegisterResult> send) {
-        PaymentOrder order = PaymentOrders.of(request(payment));
+        PaymentOrder order = PaymentOrders.toWireForm(request(payment));
         PaymentOrders.ParseResult parsed = PaymentOrders.parse(order);
         if (parsed instanceof PaymentOrders.Refused malformed) {
             return new Registration.Refused(malformed.code().word(), malformed.message());
         }
         PaymentRequest request = ((PaymentOrders.Parsed) parsed).request();
-        RegisterResult result = send.apply(order.signed(signer.payment(order)), request);
+        RegisterResult result = send.apply(order.signed(signer.signPayment(order)), request);
         return switch (result.answer()) {
             case RegisterResult.REGISTERED -> new Registration.Registered();
-            case RegisterResult.SAME -> new Registration.Same();
+            case RegisterResult.SAME -> new Registration.AlreadyRegistered();
             case RegisterResult.REFUSED ->
                 Registration.ofRefusal(codeUnlessBadSignature(result.code()), String.valueOf(result.message()));
             default -> throw unknownResult(result.answer());
@@ -59,7 +59,7 @@ final class SignedOrders {
                 refund.amount(),
                 new RefundRequest.Extras(refund.reason(), refund.metadata(), refund.bulk()),
                 refund.payment() == null ? null : request(refund.payment()));
-        AcceptResult result = send.apply(signer.protect(RefundOrders.of(request)), request);
+        AcceptResult result = send.apply(signer.signAndEncrypt(RefundOrders.toWireForm(request)), request);
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
@@ -73,7 +73,7 @@ final class SignedOrders {
         return new PaymentRequest(
                 scope,
                 payment.paymentId(),
-                new PaymentRequest.At(payment.provider(), payment.providerAccount(), payment.providerPaymentId()),
+                new PaymentRequest.ProviderRef(payment.provider(), payment.providerAccount(), payment.providerPaymentId()),
                 payment.captured(),
                 payment.earlierRefunds());
     }
@@ -81,7 +81,7 @@ final class SignedOrders {
     /** Signs the cancellation, and passes the refund's key and the signature to {@code send}. */
     Cancellation cancel(String key, BiFunction<RefundKey, String, CancelResult> send) {
         RefundKey refund = key(key);
-        CancelResult result = send.apply(refund, signer.cancel(refund));
+        CancelResult result = send.apply(refund, signer.signCancel(refund));
         return switch (result.answer()) {
             case CancelResult.CANCELLED -> Cancellation.CANCELLED;
             case CancelResult.ALREADY_BEGUN -> Cancellation.ALREADY_BEGUN;
@@ -95,9 +95,9 @@ final class SignedOrders {
     }
 
     /** A signed status request. Throws an {@link IllegalArgumentException} if the key is malformed. */
-    StatusOrder question(String key, String nonce, long waitMs) {
+    StatusOrder statusRequest(String key, String nonce, long waitMs) {
         var unsigned = new StatusOrder(scope.value(), new OperationKey(key).value(), nonce, waitMs, null);
-        return new StatusOrder(scope.value(), key, nonce, waitMs, signer.status(unsigned));
+        return new StatusOrder(scope.value(), key, nonce, waitMs, signer.signStatus(unsigned));
     }
 
     String decrypt(String answer, StatusOrder question) {
@@ -106,13 +106,13 @@ final class SignedOrders {
     }
 
     boolean isGenuine(String summary, StatusOrder question) {
-        String expected = signer.summary(OrderSigner.documentOf(summary), String.valueOf(question.signature()));
+        String expected = signer.signAnswer(OrderSigner.documentOf(summary), String.valueOf(question.signature()));
         return MessageDigest.isEqual(
                 expected.getBytes(StandardCharsets.UTF_8), summary.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Parses the answer to a status request. {@code document} extracts or decrypts the refund's JSON from it. */
-    Optional<Refund> refund(@Nullable String answer, UnaryOperator<String> document) {
+    Optional<Refund> parseStatus(@Nullable String answer, UnaryOperator<String> document) {
         if (answer == null) {
             throw new CredentialsRefusedException(scope.value(), "signature_invalid");
         }

@@ -32,7 +32,7 @@ public interface StatusWorkflow {
         String status(StatusOrder order);
 
         /**
-         * The refund's JSON, signed by {@link OrderSigner#summary}. It is not encrypted, so it lacks reason and
+         * The refund's JSON, signed by {@link OrderSigner#signAnswer}. It is not encrypted, so it lacks reason and
          * metadata.
          */
         @ActivityMethod(name = "summary")
@@ -46,7 +46,7 @@ public interface StatusWorkflow {
      * @param nonce random, and new for each request
      * @param waitMs how long {@link AwaitWorkflow} waits, in milliseconds; more than a day counts as a day. Other
      *     readers ignore it
-     * @param signature see {@link OrderSigner#status}
+     * @param signature see {@link OrderSigner#signStatus}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record StatusOrder(

@@ -73,8 +73,8 @@ public final class TemporalRefundClient implements RefundClient {
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusOrder question = orders.question(key, UUID.randomUUID().toString(), 0);
-        return orders.refund(runs.status(question, orders.key(key)), answer -> orders.decrypt(answer, question));
+        StatusOrder question = orders.statusRequest(key, UUID.randomUUID().toString(), 0);
+        return orders.parseStatus(runs.status(question, orders.key(key)), answer -> orders.decrypt(answer, question));
     }
 
     /** Waits for the end of the refund's run, and starts one if it has none. */

@@ -19,7 +19,7 @@ public final class WorkflowIds {
      * MySQL ignores the case of ids, so a key with capitals is followed by {@code ~} and their positions as a
      * hexadecimal bit mask: {@code refund/shop/Order-7~1}.
      */
-    public static String of(RefundKey key) {
+    public static String forRefund(RefundKey key) {
         String text = key.operationKey().value();
         BigInteger capitals = BigInteger.ZERO;
         for (int i = 0; i < text.length(); i++) {
@@ -29,12 +29,12 @@ public final class WorkflowIds {
     }
 
     /** A new id for a registration's workflow. Its last part is random, so that every repeat reaches the database. */
-    public static String newOf(PaymentRequest payment) {
+    public static String newForPayment(PaymentRequest payment) {
         return "payment/" + payment.scope() + "/" + payment.paymentId() + "/" + UUID.randomUUID();
     }
 
     /** The id of the workflow that answers one status request. */
-    static String ofStatus(RefundKey key, String nonce) {
+    static String forStatus(RefundKey key, String nonce) {
         return "status/" + key.scope() + "/" + key.operationKey() + "/" + nonce;
     }
 

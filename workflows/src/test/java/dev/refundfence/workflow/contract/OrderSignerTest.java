@@ -37,34 +37,34 @@ class OrderSignerTest {
     @Test
     void a_summary_is_genuine_only_for_its_question_and_its_document() {
         var orders = new SignedOrders("shop", "s".repeat(32));
-        var question = orders.question("key", "one", 0);
-        String summary = new OrderSigner("s".repeat(32)).summary("{\"state\":\"ready\"}", question.signature());
+        var question = orders.statusRequest("key", "one", 0);
+        String summary = new OrderSigner("s".repeat(32)).signAnswer("{\"state\":\"ready\"}", question.signature());
 
         assertThat(orders.isGenuine(summary, question)).isTrue();
         assertThat(orders.isGenuine(summary.replace("ready", "failed"), question))
                 .isFalse();
-        assertThat(orders.isGenuine(summary, orders.question("key", "two", 0))).isFalse();
+        assertThat(orders.isGenuine(summary, orders.statusRequest("key", "two", 0))).isFalse();
     }
 
     /** The expected values were made with Python's hmac and json, as docs/reference/signed-requests.md describes. */
     @Test
     void signatures_are_as_documented() {
-        assertThat(SIGNER.refund(RefundOrder.of("shop", "r-1", "p-1", 1500, "EUR")))
+        assertThat(SIGNER.signRefund(RefundOrder.of("shop", "r-1", "p-1", 1500, "EUR")))
                 .isEqualTo("dac5439bb5db3d972f56ec67132686ff2bef2f02f1a53b759d90ccde3cd0571c");
-        assertThat(SIGNER.refund(REFUND)).isEqualTo("bfce16f318f433e2d5034ffde2aca823d2adcd7622ebbc241616abfea112f14d");
-        assertThat(SIGNER.payment(PAYMENT))
+        assertThat(SIGNER.signRefund(REFUND)).isEqualTo("bfce16f318f433e2d5034ffde2aca823d2adcd7622ebbc241616abfea112f14d");
+        assertThat(SIGNER.signPayment(PAYMENT))
                 .isEqualTo("be22980ba4c06fc46295aa6fda77efa87a65815af2e1085d8f3f1d4200c2b2e1");
-        assertThat(SIGNER.status(STATUS)).isEqualTo("0b094900687b0b7b6b65c263d20faa33a5c5a09ab3b63e25af911fbbd1422696");
-        assertThat(SIGNER.cancel(new RefundKey(new Scope("shop"), new OperationKey("r-1"))))
+        assertThat(SIGNER.signStatus(STATUS)).isEqualTo("0b094900687b0b7b6b65c263d20faa33a5c5a09ab3b63e25af911fbbd1422696");
+        assertThat(SIGNER.signCancel(new RefundKey(new Scope("shop"), new OperationKey("r-1"))))
                 .isEqualTo("2f4a86ee37a6fad9ea9bbff60564af66886e29be49060aadc7cefce8e441a4ab");
     }
 
     /** The fields are found by reflection, so this fails for a new field that the signature leaves out. */
     @Test
     void a_change_of_any_field_changes_the_signature() throws ReflectiveOperationException {
-        assertEveryFieldIsSigned(REFUND, SIGNER::refund);
-        assertEveryFieldIsSigned(PAYMENT, SIGNER::payment);
-        assertEveryFieldIsSigned(STATUS, SIGNER::status);
+        assertEveryFieldIsSigned(REFUND, SIGNER::signRefund);
+        assertEveryFieldIsSigned(PAYMENT, SIGNER::signPayment);
+        assertEveryFieldIsSigned(STATUS, SIGNER::signStatus);
     }
 
     private static <T extends Record> void assertEveryFieldIsSigned(T request, Function<T, String> sign)
@@ -116,14 +116,14 @@ class OrderSignerTest {
 
     @Test
     void the_encrypted_text_can_be_neither_stripped_nor_replaced_by_a_plain_one() {
-        RefundOrder sent = SIGNER.protect(REFUND);
+        RefundOrder sent = SIGNER.signAndEncrypt(REFUND);
 
-        assertThat(SIGNER.refund(SIGNER.decrypt(sent).orElseThrow())).isEqualTo(sent.signature());
+        assertThat(SIGNER.signRefund(SIGNER.decrypt(sent).orElseThrow())).isEqualTo(sent.signature());
         assertThat(Stream.of(
                                 sent.withText(null, null, null),
                                 sent.withText("forged", REFUND.metadata(), null),
                                 sent.withText(null, null, "damaged"))
-                        .map(SIGNER::refund))
+                        .map(SIGNER::signRefund))
                 .doesNotContain(sent.signature());
     }
 
@@ -172,7 +172,7 @@ class OrderSignerTest {
                                 .orElseThrow(),
                         RefundOrder.class,
                         RefundOrder.class);
-        assertThat(SIGNER.refund(arrived)).isEqualTo(arrived.signature());
+        assertThat(SIGNER.signRefund(arrived)).isEqualTo(arrived.signature());
         return arrived.signature();
     }
 
@@ -180,7 +180,7 @@ class OrderSignerTest {
     void text_is_read_only_with_its_secret_on_its_own_order_and_undamaged() {
         OrderSigner own = new OrderSigner("a".repeat(32));
         RefundOrder order = new RefundOrder("shop", "r-1", "pay-1", 100, "EUR", "for Miller", Map.of("name", "Miller"));
-        RefundOrder sent = own.protect(order);
+        RefundOrder sent = own.signAndEncrypt(order);
 
         assertThat(sent.toString()).doesNotContain("Miller");
         assertThat(own.decrypt(sent)).contains(order.signed(sent.signature()));

@@ -55,27 +55,27 @@ class RefundOrdersTest {
     @Test
     void the_order_of_a_stored_request_means_the_same() {
         Parsed parsed = (Parsed) RefundOrders.parse(GOOD);
-        Parsed again = (Parsed) RefundOrders.parse(RefundOrders.of(parsed.request()));
+        Parsed again = (Parsed) RefundOrders.parse(RefundOrders.toWireForm(parsed.request()));
         assertThat(again.request()).isEqualTo(parsed.request());
     }
 
     @Test
     void an_amount_can_be_said_whatever_stands_in_the_order() {
-        assertThat(RefundOrders.amount(GOOD)).isEqualTo("12.50 EUR");
-        assertThat(RefundOrders.amount(RefundOrder.of("s", "o", "p", 5, "???"))).isEqualTo("5 minor units of ???");
-        assertThat(RefundOrders.amount(RefundOrder.of("s", "o", "p", 5, null))).isEqualTo("5 minor units of null");
+        assertThat(RefundOrders.describeAmount(GOOD)).isEqualTo("12.50 EUR");
+        assertThat(RefundOrders.describeAmount(RefundOrder.of("s", "o", "p", 5, "???"))).isEqualTo("5 minor units of ???");
+        assertThat(RefundOrders.describeAmount(RefundOrder.of("s", "o", "p", 5, null))).isEqualTo("5 minor units of null");
     }
 
     @Test
     void an_order_that_only_names_a_refund_says_so_and_asks_for_no_money() {
-        RefundOrder stored = RefundOrder.stored("shop", "order-1");
-        assertThat(RefundOrders.storedKey(stored)).hasToString("shop/order-1");
+        RefundOrder stored = RefundOrder.keyOnly("shop", "order-1");
+        assertThat(RefundOrders.keyIfKeyOnly(stored)).hasToString("shop/order-1");
         assertThat(RefundOrders.describe(stored)).isEqualTo("shop/order-1");
         assertThat(RefundOrders.parse(stored)).isInstanceOf(Refused.class);
 
-        assertThat(RefundOrders.storedKey(GOOD)).isNull();
-        assertThat(RefundOrders.storedKey(RefundOrder.stored("shop", "no key"))).isNull();
-        assertThat(RefundOrders.storedKey(RefundOrder.stored(null, null))).isNull();
+        assertThat(RefundOrders.keyIfKeyOnly(GOOD)).isNull();
+        assertThat(RefundOrders.keyIfKeyOnly(RefundOrder.keyOnly("shop", "no key"))).isNull();
+        assertThat(RefundOrders.keyIfKeyOnly(RefundOrder.keyOnly(null, null))).isNull();
     }
 
     private static Arguments fault(String field, RefusalCode code, RefundOrder order) {

@@ -16,14 +16,14 @@ class WorkflowIdsTest {
     void keys_that_differ_only_in_case_have_ids_that_differ_in_more(String operationKey, String end) {
         var key = new RefundKey(new Scope("shop"), new OperationKey(operationKey));
 
-        assertThat(WorkflowIds.of(key)).isEqualTo("refund/shop/" + end);
-        assertThat(WorkflowIds.keyOf(WorkflowIds.of(key))).isEqualTo(key);
+        assertThat(WorkflowIds.forRefund(key)).isEqualTo("refund/shop/" + end);
+        assertThat(WorkflowIds.keyOf(WorkflowIds.forRefund(key))).isEqualTo(key);
     }
 
     @Test
     void the_longest_id_fits_temporals_column() {
         var key = new RefundKey(new Scope("s".repeat(64)), new OperationKey("K".repeat(128)));
 
-        assertThat(WorkflowIds.of(key)).hasSizeLessThanOrEqualTo(255);
+        assertThat(WorkflowIds.forRefund(key)).hasSizeLessThanOrEqualTo(255);
     }
 }

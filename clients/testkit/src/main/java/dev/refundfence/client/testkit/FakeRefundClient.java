@@ -60,7 +60,7 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     /** While the provider is down, a payment without an amount or with earlier refunds cannot be registered. */
-    public synchronized void providerGoesDown(boolean isDown) {
+    public synchronized void setProviderDown(boolean isDown) {
         providerDown = isDown;
     }
 
@@ -80,7 +80,7 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     /** The bank returns this succeeded refund, and its amount can be refunded again. */
-    public synchronized void comeBack(String key) {
+    public synchronized void returnRefund(String key) {
         setOutcome(requireState(key, State.SUCCEEDED), new Outcome(State.RETURNED, null));
     }
 
@@ -108,7 +108,7 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     /** While the service is down, every call throws {@link NoAnswerException} and has no effect. */
-    public synchronized void goDown(boolean isDown) {
+    public synchronized void setServiceDown(boolean isDown) {
         down = isDown;
     }
 
@@ -124,7 +124,7 @@ public final class FakeRefundClient implements RefundClient {
     public synchronized List<NewRefund> paid() {
         return refunds.values().stream()
                 .filter(refund -> refund.state() == State.SUCCEEDED && !earlierKeys.contains(refund.key()))
-                .map(Refund::order)
+                .map(Refund::request)
                 .toList();
     }
 
@@ -212,7 +212,7 @@ public final class FakeRefundClient implements RefundClient {
                 id, payment.provider(), payment.providerAccount(), payment.providerPaymentId(), captured, List.of());
         payments.put(id, new Payment(registered, captured, earlierMinor));
         keyed.forEach(this::storeEarlierRefund);
-        return stored == null ? new Registration.Registered() : new Registration.Same();
+        return stored == null ? new Registration.Registered() : new Registration.AlreadyRegistered();
     }
 
     private static Refund succeeded(String paymentId, EarlierRefund earlier, String currency) {
@@ -222,7 +222,7 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     private boolean contradictsItsKey(Refund earlier) {
-        return !refunds.getOrDefault(earlier.key(), earlier).order().hasTermsOf(earlier.order());
+        return !refunds.getOrDefault(earlier.key(), earlier).request().hasSamePaymentAndAmount(earlier.request());
     }
 
     /** Stores an earlier refund under its key. If that key was also requested here and is unsent, it goes to review. */
@@ -253,7 +253,7 @@ public final class FakeRefundClient implements RefundClient {
 
     private boolean isStored(NewRefund order, String paymentId) {
         Refund stored = refunds.get(order.key());
-        return stored != null && stored.order().hasTermsOf(new NewRefund(order.key(), paymentId, order.amount()));
+        return stored != null && stored.request().hasSamePaymentAndAmount(new NewRefund(order.key(), paymentId, order.amount()));
     }
 
     private Acceptance acceptOnce(NewRefund order) {
@@ -261,9 +261,9 @@ public final class FakeRefundClient implements RefundClient {
         if (stored == null) {
             return accept(order);
         }
-        return stored.order().hasTermsOf(order)
+        return stored.request().hasSamePaymentAndAmount(order)
                 ? storedRefusals.getOrDefault(order.key(), new Acceptance.AlreadyAccepted())
-                : new Acceptance.Conflict("the key already names " + stored.order());
+                : new Acceptance.Conflict("the key already names " + stored.request());
     }
 
     private Acceptance accept(NewRefund order) {
@@ -301,9 +301,9 @@ public final class FakeRefundClient implements RefundClient {
     private long usedMinor(String paymentId) {
         Set<State> released = Set.of(State.FAILED, State.RETURNED, State.CANCELLED);
         return refunds.values().stream()
-                .filter(refund -> refund.order().paymentId().equals(paymentId) && !released.contains(refund.state()))
+                .filter(refund -> refund.request().paymentId().equals(paymentId) && !released.contains(refund.state()))
                 .filter(refund -> !earlierKeys.contains(refund.key()))
-                .mapToLong(refund -> refund.order().amount().minor())
+                .mapToLong(refund -> refund.request().amount().minor())
                 .sum();
     }
 
@@ -327,9 +327,9 @@ public final class FakeRefundClient implements RefundClient {
         refunds.put(
                 refund.key(),
                 new Refund(
-                        refund.order(),
+                        refund.request(),
                         outcome.state(),
-                        paid ? refund.order().amount() : null,
+                        paid ? refund.request().amount() : null,
                         paid ? "fake-" + refund.key() : refund.providerRefundId(),
                         outcome.code(),
                         outcome.state() == State.MANUAL_REVIEW ? "outcome_unknown" : null));

@@ -54,10 +54,10 @@ final class FaultParser {
             throw StrictJson.invalid(path + " must have exactly one of for_key, for_ref_tx, probability and every");
         }
         if (spec.forKey() != null) {
-            StrictJson.name(path + ".for_key", spec.forKey());
+            StrictJson.requireKeyFormat(path + ".for_key", spec.forKey());
         }
         if (spec.forRefTx() != null) {
-            StrictJson.name(path + ".for_ref_tx", spec.forRefTx());
+            StrictJson.requireKeyFormat(path + ".for_ref_tx", spec.forRefTx());
         }
         if (spec.probability() != null && !(spec.probability() > 0 && spec.probability() <= 1)) {
             throw invalid("probability", "above 0 and at most 1");

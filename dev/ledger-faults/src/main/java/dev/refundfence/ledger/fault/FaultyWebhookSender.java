@@ -47,7 +47,7 @@ class FaultyWebhookSender implements WebhookSender {
         CountDownLatch waiting = awaited.get(key);
         if (waiting != null) {
             try {
-                var unused = waiting.await(WebhookSender.AT_MOST.toMillis(), TimeUnit.MILLISECONDS);
+                var unused = waiting.await(WebhookSender.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }
@@ -57,24 +57,24 @@ class FaultyWebhookSender implements WebhookSender {
     }
 
     @Override
-    public Tried send(Webhook webhook, DueEvent event) {
+    public DeliveryResult send(Webhook webhook, DueEvent event) {
         String key = JSON.readTree(event.data()).path("tx_id").asString();
-        Tried tried = send(webhook, event, faults.get(key));
+        DeliveryResult tried = send(webhook, event, faults.get(key));
         CountDownLatch waiting = awaited.get(key);
-        if (tried instanceof Arrived && waiting != null) {
+        if (tried instanceof Delivered && waiting != null) {
             waiting.countDown();
         }
         return tried;
     }
 
-    private Tried send(Webhook webhook, DueEvent event, @Nullable FaultKind fault) {
+    private DeliveryResult send(Webhook webhook, DueEvent event, @Nullable FaultKind fault) {
         return switch (fault) {
             case null -> real.send(webhook, event);
             // Reported as delivered, so it is never retried.
-            case WEBHOOK_NEVER -> new Arrived();
+            case WEBHOOK_NEVER -> new Delivered();
             case WEBHOOK_TWICE -> {
-                Tried once = real.send(webhook, event);
-                yield once instanceof Arrived ? real.send(webhook, event) : once;
+                DeliveryResult once = real.send(webhook, event);
+                yield once instanceof Delivered ? real.send(webhook, event) : once;
             }
             // Failing the first try lets later events overtake this one.
             case WEBHOOK_LATE ->

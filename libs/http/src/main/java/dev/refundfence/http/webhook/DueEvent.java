@@ -8,15 +8,15 @@ import java.time.Instant;
  *
  * @param id the webhook-id, the same in every try
  * @param type the event type, as receivers see it
- * @param happened when the event occurred
+ * @param happenedAt when the event occurred
  * @param data the payload, JSON
  * @param tries how many times a relay has taken it for delivery, including this time
  * @param age how long it has awaited delivery, by the clock of its source
  */
-public record DueEvent(String id, String type, Instant happened, String data, int tries, Duration age) {
+public record DueEvent(String id, String type, Instant happenedAt, String data, int tries, Duration age) {
 
     /** The body of the webhook: the same bytes in every try. */
     public String body() {
-        return "{\"type\":\"" + type + "\",\"timestamp\":\"" + happened + "\",\"data\":" + data + "}";
+        return "{\"type\":\"" + type + "\",\"timestamp\":\"" + happenedAt + "\",\"data\":" + data + "}";
     }
 }

@@ -7,16 +7,16 @@ import java.util.List;
 public interface EventSource {
 
     /** Takes due events and hides them from other relays for {@code hold}, after which they are due again. Empty if none is due. */
-    List<DueEvent> take(int atMost, Duration hold);
+    List<DueEvent> takeDue(int atMost, Duration hold);
 
     /** Marks the event as delivered, even if another relay has taken it since. */
-    void delivered(DueEvent event);
+    void markDelivered(DueEvent event);
 
     /** Schedules a retry, unless the event was delivered or taken again since. */
-    void later(DueEvent event, String error, Duration delay);
+    void retryLater(DueEvent event, String error, Duration delay);
 
     /** Stops retrying, unless the event was delivered or taken again since. */
-    void dead(DueEvent event, String error);
+    void markDead(DueEvent event, String error);
 
     /** Whether an exception from one of these methods means only that the storage is temporarily unavailable. */
     boolean isOutage(RuntimeException failure);

@@ -29,13 +29,13 @@ public final class HttpWebhookSender implements WebhookSender {
     }
 
     @Override
-    public Tried send(Webhook webhook, DueEvent event) {
+    public DeliveryResult send(Webhook webhook, DueEvent event) {
         try {
             HttpResponse<InputStream> response = http.send(
                     webhook.request(event, clock.instant()).timeout(timeout).build(), BodyHandlers.ofInputStream());
             // Only the status matters. The body is not read, because it could be endless or slow.
             response.body().close();
-            return response.statusCode() / 100 == 2 ? new Arrived() : new Failed("HTTP " + response.statusCode());
+            return response.statusCode() / 100 == 2 ? new Delivered() : new Failed("HTTP " + response.statusCode());
         } catch (HttpTimeoutException slow) {
             return new Failed("no answer within " + timeout.toSeconds() + " s");
         } catch (IOException broken) {

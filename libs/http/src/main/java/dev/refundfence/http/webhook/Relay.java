@@ -1,6 +1,6 @@
 package dev.refundfence.http.webhook;
 
-import dev.refundfence.http.webhook.WebhookSender.Arrived;
+import dev.refundfence.http.webhook.WebhookSender.Delivered;
 import dev.refundfence.http.webhook.WebhookSender.Failed;
 import java.time.Duration;
 import java.util.List;
@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
 public record Relay(String receiver, Webhook webhook, EventSource events, WebhookSender sender) {
 
     /** How many events are sent concurrently. */
-    public static final int PAGE = 20;
+    public static final int PAGE_SIZE = 20;
 
     /**
      * How long an event is hidden from other relays while this one delivers it, and so the longest delay if a relay
      * dies. A page is sent concurrently, so this must cover one try plus the wait for a thread and a connection.
      */
-    public static final Duration HOLD = WebhookSender.AT_MOST.multipliedBy(3);
+    public static final Duration HOLD = WebhookSender.TIMEOUT.multipliedBy(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
 
@@ -31,9 +31,9 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
      * Sends at most one page of due events and waits for the results. Returns true if it tried any, since more may then be due. If the
      * source is unavailable, logs that and returns false.
      */
-    public boolean round() {
+    public boolean deliverPage() {
         try {
-            List<DueEvent> page = events.take(PAGE, HOLD);
+            List<DueEvent> page = events.takeDue(PAGE_SIZE, HOLD);
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 page.forEach(event -> threads.execute(() -> deliver(event)));
             }
@@ -47,7 +47,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
     private void deliver(DueEvent event) {
         try {
             switch (sender.send(webhook, event)) {
-                case Arrived arrived -> events.delivered(event);
+                case Delivered arrived -> events.markDelivered(event);
                 case Failed failed -> retryOrGiveUp(event, failed.error());
             }
         } catch (RuntimeException failure) {
@@ -68,7 +68,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
     private void retryOrGiveUp(DueEvent event, String error) {
         Optional<Duration> delay = Backoff.after(event.tries(), event.age());
         if (delay.isPresent()) {
-            events.later(event, error, delay.get());
+            events.retryLater(event, error, delay.get());
             LOG.warn(
                     "Webhook event {} of {} not delivered (try {}): {}; again in {}",
                     event.id(),
@@ -77,7 +77,7 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
                     error,
                     delay.get());
         } else {
-            events.dead(event, error);
+            events.markDead(event, error);
             LOG.error("Webhook event {} of {} given up after {} tries: {}", event.id(), receiver, event.tries(), error);
         }
     }

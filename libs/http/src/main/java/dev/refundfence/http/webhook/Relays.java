@@ -40,7 +40,7 @@ public final class Relays implements SmartLifecycle {
     private void runUntilStopped(Relay relay) {
         long pause = PAUSE_MILLIS;
         while (!stopsWithin(pause)) {
-            pause = relay.round() ? 0 : PAUSE_MILLIS;
+            pause = relay.deliverPage() ? 0 : PAUSE_MILLIS;
         }
     }
 

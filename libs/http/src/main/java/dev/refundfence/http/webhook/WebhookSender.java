@@ -6,21 +6,21 @@ import java.time.Duration;
 public interface WebhookSender {
 
     /** The longest that one try takes. */
-    Duration AT_MOST = Duration.ofSeconds(10);
+    Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** Posts the event to the receiver. Returns within {@link #AT_MOST}. */
-    Tried send(Webhook webhook, DueEvent event);
+    /** Posts the event to the receiver. Returns within {@link #TIMEOUT}. */
+    DeliveryResult send(Webhook webhook, DueEvent event);
 
     /** The result of one try. */
-    sealed interface Tried {}
+    sealed interface DeliveryResult {}
 
     /** The receiver responded with 2xx. */
-    record Arrived() implements Tried {}
+    record Delivered() implements DeliveryResult {}
 
     /**
      * Any other result; the event may still have arrived.
      *
      * @param error a short description for operators
      */
-    record Failed(String error) implements Tried {}
+    record Failed(String error) implements DeliveryResult {}
 }

@@ -98,7 +98,7 @@ public final class Receiver implements AutoCloseable {
     }
 
     public Webhook webhook() {
-        return Webhook.of(address(), WebhookSecret.of(SECRET));
+        return Webhook.of(address(), WebhookSecret.decode(SECRET));
     }
 
     public List<String> ids() {

@@ -23,7 +23,7 @@ class WebhookTest {
 
     @Test
     void neither_address_nor_secret_is_printed() {
-        assertThat(Webhook.of(Webhook.address("http://a/token"), WebhookSecret.of("whsec_" + base64(32))))
+        assertThat(Webhook.of(Webhook.address("http://a/token"), WebhookSecret.decode("whsec_" + base64(32))))
                 .hasToString("Webhook[hidden]");
     }
 

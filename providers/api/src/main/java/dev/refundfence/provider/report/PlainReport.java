@@ -20,7 +20,7 @@ public final class PlainReport extends Report {
 
     private PlainReport(CsvFile csv, String account) {
         super(csv, account);
-        List<String> errors = COLUMNS.faults(csv.header());
+        List<String> errors = COLUMNS.validate(csv.header());
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("; ", errors) + ". The header must be " + COLUMNS);
         }
@@ -31,7 +31,7 @@ public final class PlainReport extends Report {
         return new SettlementLine(
                 row.number(),
                 row.optional("provider_key"),
-                Fields.id(row, "provider_refund_id"),
+                ReportCells.id(row, "provider_refund_id"),
                 new Money(minor(row), row.text("currency")),
                 status(row));
     }
@@ -46,9 +46,9 @@ public final class PlainReport extends Report {
 
     private static long minor(CsvRow row) {
         try {
-            return row.whole("amount_minor");
+            return row.minorUnits("amount_minor");
         } catch (IllegalArgumentException wrong) {
-            throw new IllegalArgumentException(wrong.getMessage() + Fields.AS_DOWNLOADED, wrong);
+            throw new IllegalArgumentException(wrong.getMessage() + ReportCells.AS_DOWNLOADED, wrong);
         }
     }
 

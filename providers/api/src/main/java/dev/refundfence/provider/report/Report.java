@@ -1,10 +1,10 @@
 package dev.refundfence.provider.report;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
-import dev.refundfence.csv.LineFaults;
+import dev.refundfence.csv.LineErrors;
 import dev.refundfence.provider.SettlementLine;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +41,7 @@ public abstract class Report {
     }
 
     /**
-     * Parses a row; null if it is about neither a refund nor a chargeback. Call {@link #passOver} for a row that is not
+     * Parses a row; null if it is about neither a refund nor a chargeback. Call {@link #countSkipped} for a row that is not
      * understood but may be about one.
      */
     protected abstract @Nullable SettlementLine read(CsvRow row);
@@ -50,47 +50,47 @@ public abstract class Report {
     protected void checkTotals(CsvRow row) {}
 
     /** Called after the last row. Throws if the file is certainly incomplete; returns why it may be, or null. */
-    protected @Nullable String end() {
+    protected @Nullable String checkComplete() {
         return null;
     }
 
-    /** After {@link #readAll}: why the file may be incomplete or of another account; null if nothing suggests that. Throws like {@link #end}. */
-    public final @Nullable String doubt() {
-        String incomplete = end();
+    /** After {@link #readAll}: why the file may be incomplete or of another account; null if nothing suggests that. Throws like {@link #checkComplete}. */
+    public final @Nullable String warning() {
+        String incomplete = checkComplete();
         if (account.isEmpty() || namedAccount.isEmpty() || namedAccount.equals(account)) {
             return incomplete;
         }
-        return Bounded.text(
-                "it is of the account " + Fields.quoted(namedAccount) + ", and this provider's is named "
-                        + Fields.quoted(account) + (incomplete == null ? "" : "; and " + incomplete),
+        return Truncate.text(
+                "it is of the account " + ReportCells.quoted(namedAccount) + ", and this provider's is named "
+                        + ReportCells.quoted(account) + (incomplete == null ? "" : "; and " + incomplete),
                 LONGEST_TEXT);
     }
 
     /** After {@link #readAll}: the rows that may give money back and were not read, such as {@code 2 'RefundNotCleared'}; null if none. */
-    public final @Nullable String passedOver() {
+    public final @Nullable String skippedRows() {
         String types = skippedByType.entrySet().stream()
                 .map(type -> type.getValue() + " " + type.getKey())
                 .collect(Collectors.joining(", "));
-        return types.isEmpty() ? null : Bounded.text(types, LONGEST_TEXT);
+        return types.isEmpty() ? null : Truncate.text(types, LONGEST_TEXT);
     }
 
     /** Counts a skipped row of that type, so that operators are told about it. */
-    protected final void passOver(String type) {
-        String name = Fields.quoted(type);
+    protected final void countSkipped(String type) {
+        String name = ReportCells.quoted(type);
         skippedByType.merge(
                 skippedByType.size() < MAX_SKIPPED_TYPES || skippedByType.containsKey(name) ? name : "others", 1L, Long::sum);
     }
 
     /** Whether the name of a row's type contains "refund", "dispute" or "chargeback". */
-    protected static boolean givesMoneyBack(String type) {
+    protected static boolean namesRefundOrDispute(String type) {
         return REFUND_OR_DISPUTE.matcher(type).find();
     }
 
     /**
      * Passes each refund and chargeback to {@code action} in the file's order, and returns the errors of invalid rows.
      */
-    public final LineFaults readAll(Consumer<SettlementLine> action) {
-        LineFaults errors = new LineFaults();
+    public final LineErrors readAll(Consumer<SettlementLine> action) {
+        LineErrors errors = new LineErrors();
         for (CsvRow row = csv.next(); row != null; row = csv.next()) {
             rows++;
             SettlementLine line = null;
@@ -101,7 +101,7 @@ public abstract class Report {
                     line = read(row);
                 }
             } catch (IllegalArgumentException invalid) {
-                errors.add(row.number(), Bounded.text("" + invalid.getMessage(), LONGEST_TEXT));
+                errors.add(row.number(), Truncate.text("" + invalid.getMessage(), LONGEST_TEXT));
             }
             if (line != null) {
                 action.accept(line);
@@ -115,7 +115,7 @@ public abstract class Report {
     }
 
     /** Extends the period that the file covers, {@link #from} to {@link #until}, to include this time. */
-    protected final void covers(Instant time) {
+    protected final void extendPeriod(Instant time) {
         first = first == null || time.isBefore(first) ? time : first;
         last = last == null || time.isAfter(last) ? time : last;
     }
@@ -134,8 +134,8 @@ public abstract class Report {
             namedAccount = named;
         } else if (!named.isEmpty() && !named.equals(namedAccount)) {
             throw new IllegalArgumentException(
-                    "it is of the account " + Fields.quoted(named) + ", and the rows above of "
-                            + Fields.quoted(namedAccount) + "; download the report of one account alone");
+                    "it is of the account " + ReportCells.quoted(named) + ", and the rows above of "
+                            + ReportCells.quoted(namedAccount) + "; download the report of one account alone");
         }
     }
 
@@ -145,7 +145,7 @@ public abstract class Report {
      */
     protected final void requireColumns(Columns read, String fix) {
         csv.allowUndecodable();
-        List<String> errors = read.faults(csv.header().stream()
+        List<String> errors = read.validate(csv.header().stream()
                 .filter(name ->
                         read.required().contains(name) || read.optional().contains(name))
                 .toList());

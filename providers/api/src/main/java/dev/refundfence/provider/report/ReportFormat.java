@@ -41,7 +41,7 @@ public abstract class ReportFormat {
     }
 
     /** Whether a file of this format has a closing row, by which a cut-off file can be detected. */
-    public boolean marksItsEnd() {
+    public boolean hasEndMarker() {
         return false;
     }
 

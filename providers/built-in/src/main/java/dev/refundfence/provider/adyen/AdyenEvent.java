@@ -11,7 +11,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Ignored;
@@ -142,15 +142,15 @@ record AdyenEvent(Json item) {
      * added hint of zero counts as no money, but stops the payment's refunds until two operators have looked.
      */
     private WebhookMessage reversibleFailure() {
-        ShownRefund refund = parseRefund(item.string("pspReference"), Status.FAILED);
+        ParsedRefund refund = parseRefund(item.string("pspReference"), Status.FAILED);
         if (refund == null) {
             return refund(Status.UNKNOWN);
         }
-        ProviderEvent event = refund.event(id(), evidence());
+        ProviderEvent event = refund.toEvent(id(), evidence());
         return new Authentic(withReason(event, stopHint(refund)));
     }
 
-    private static PaymentHint stopHint(ShownRefund refund) {
+    private static PaymentHint stopHint(ParsedRefund refund) {
         Money amount = Objects.requireNonNull(refund.amount());
         return new PaymentHint(List.of(refund.providerPaymentId()), new Money(0, amount.currency()));
     }
@@ -159,11 +159,11 @@ record AdyenEvent(Json item) {
     private ProviderEvent withReason(ProviderEvent event, @Nullable PaymentHint hint) {
         Reply reply = event.reply().withReason(item.string("reason"));
         return new ProviderEvent(
-                event.id(), event.about(), event.meaning(), hint == null ? reply : reply.with(hint), event.refund());
+                event.id(), event.refundRef(), event.outcomeFor(), hint == null ? reply : reply.with(hint), event.refund());
     }
 
     private WebhookMessage refund(Status status) {
-        ShownRefund refund = parseRefund(item.string("pspReference") + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
+        ParsedRefund refund = parseRefund(item.string("pspReference") + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
             // "Already refunded" hints at unknown money only if the refused refund is ours. If somebody else's refund
             // is refused, our own earlier refund is the likely cause.
@@ -173,14 +173,14 @@ record AdyenEvent(Json item) {
                             : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event =
-                    refund.event(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate"));
+                    refund.toEvent(id(), evidence(), status == Status.FAILED ? null : item.time("eventDate"));
             return new Authentic(status == Status.SUCCEEDED ? event : withReason(event, moneyLeft));
         }
         // The event has no valid amount, but money may have left. So it is reported as a refund of unknown amount.
         return isReference(item.string("pspReference")) && isReference(item.string("originalReference"))
                 ? new Authentic(new ProviderEvent(
                         id(),
-                        new ProviderEvent.About(key(), item.string("pspReference")),
+                        new ProviderEvent.RefundRef(key(), item.string("pspReference")),
                         send -> new Unknown("unreadable_event"),
                         new Reply("unreadable_event", null, evidence()),
                         new ReportedRefund(
@@ -196,18 +196,18 @@ record AdyenEvent(Json item) {
      * our key identifies the refund. If a failover has lost that key, the hint stops the payment's refunds.
      */
     private WebhookMessage reversal() {
-        ShownRefund named = parseRefund(item.string("pspReference"), Status.FAILED);
+        ParsedRefund named = parseRefund(item.string("pspReference"), Status.FAILED);
         if (named == null || key() == null) {
             // Without our key we cannot tell which refund has come back, or whether all of it has.
             return reversibleFailure();
         }
-        ProviderEvent event = named.event(id(), evidence());
+        ProviderEvent event = named.toEvent(id(), evidence());
         return new Authentic(new ProviderEvent(
                 id(),
-                event.about(),
+                event.refundRef(),
                 send -> {
                     String ours = send.providerRefundId();
-                    ShownRefund returned = ours == null ? null : parseRefund(ours, Status.FAILED);
+                    ParsedRefund returned = ours == null ? null : parseRefund(ours, Status.FAILED);
                     ProviderOutcome outcome =
                             Objects.requireNonNullElse(returned, named).comparedWith(send);
                     // A mismatch suggests money on its way, so a paid refund would ignore it as a late event.
@@ -226,7 +226,7 @@ record AdyenEvent(Json item) {
                 && item.string("reason").toLowerCase(Locale.ROOT).contains("recaptured");
     }
 
-    private @Nullable ShownRefund parseRefund(String id, Status status) {
+    private @Nullable ParsedRefund parseRefund(String id, Status status) {
         Money amount = AdyenAmounts.fromWire(item);
         String payment = item.string("originalReference");
         if (amount == null || !isReference(id) || !isReference(payment)) {
@@ -234,7 +234,7 @@ record AdyenEvent(Json item) {
         }
         boolean isRefusal = status == Status.FAILED && item.scalar("success").equals("false");
         return isRefusal
-                ? new ShownRefund(
+                ? new ParsedRefund(
                         id,
                         key(),
                         payment,
@@ -242,7 +242,7 @@ record AdyenEvent(Json item) {
                         status,
                         refusal().code(),
                         refusal().reviewReason())
-                : new ShownRefund(
+                : new ParsedRefund(
                         id,
                         key(),
                         payment,
@@ -270,7 +270,7 @@ record AdyenEvent(Json item) {
     }
 
     WebhookMessage unreadable() {
-        return new Authentic(ProviderEvent.unreadable(Sha256.hex(item.whole()), item.whole()));
+        return new Authentic(ProviderEvent.unreadable(Sha256.hex(item.toJson()), item.toJson()));
     }
 
     /**
@@ -289,7 +289,7 @@ record AdyenEvent(Json item) {
     }
 
     private String evidence() {
-        return item.keeping(
+        return item.extract(
                 "eventCode",
                 "success",
                 "pspReference",

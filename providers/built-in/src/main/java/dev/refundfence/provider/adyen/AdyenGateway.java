@@ -14,7 +14,7 @@ import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
@@ -93,7 +93,7 @@ final class AdyenGateway extends HttpGateway {
                 .header("Idempotency-Key", send.providerKey().value())
                 .header("Content-Type", "application/json")
                 .header("User-Agent", "refund-fence");
-        return ProviderResult.of(
+        return ProviderResult.fromHttp(
                 http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)), reply -> read(send, reply));
     }
 
@@ -107,8 +107,8 @@ final class AdyenGateway extends HttpGateway {
     }
 
     private static ProviderResult read(CallOrder send, Replied reply) {
-        Json body = Json.of(reply.body());
-        String evidence = body.keeping(
+        Json body = Json.parse(reply.body());
+        String evidence = body.extract(
                 "status",
                 "pspReference",
                 "paymentPspReference",
@@ -126,14 +126,14 @@ final class AdyenGateway extends HttpGateway {
         }
         // "received" is only pending, because Adyen has checked neither the balance nor the capture yet.
         String status = body.string("status");
-        return new ShownRefund(
+        return new ParsedRefund(
                         body.string("pspReference"),
                         key(body.string("reference")),
                         body.string("paymentPspReference"),
                         amount,
                         status.equals("received") ? Status.PENDING : Status.UNKNOWN,
                         status)
-                .result(send, evidence);
+                .toResult(send, evidence);
     }
 
     private static ProviderOutcome error(Replied reply, Json body) {

@@ -5,9 +5,9 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookReader;
@@ -25,17 +25,17 @@ public final class AdyenProvider extends BuiltInProvider {
 
     // Adyen has no look-up. After a lost reply we can only resend, and only a webhook tells the result, so the webhook
     // must count as proof.
-    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+    private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(
                     Alphabet.LETTERS_AND_DIGITS, ProviderKey.MAX_LENGTH, Duration.ofDays(7), Resend.REPLAYS_ACCEPTED))
             .with(new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
-                    TimeLimits.DAILY,
+                    TimeLimits.HOUR_THEN_DAILY,
                     Duration.ofDays(3),
                     Duration.ofDays(1)))
-            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 5))
-            .with(new Terms(true, true, AdyenAmounts.COARSER_THAN_ISO));
+            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 5))
+            .with(new Capabilities(true, true, AdyenAmounts.COARSER_THAN_ISO));
 
     private static final Pattern ACCOUNT = Pattern.compile("[A-Za-z0-9_.-]{1,80}/(test|live)");
 
@@ -44,7 +44,7 @@ public final class AdyenProvider extends BuiltInProvider {
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         if (!settings.get("api-key").matches("[!-~]{10,500}")) {
             errors.add("api-key must be the key of an API credential from Adyen's Customer Area");
@@ -70,7 +70,7 @@ public final class AdyenProvider extends BuiltInProvider {
     }
 
     @Override
-    public boolean takesLabels() {
+    public boolean supportsLabels() {
         return true;
     }
 
@@ -80,7 +80,7 @@ public final class AdyenProvider extends BuiltInProvider {
     }
 
     @Override
-    public WebhookReader webhooks(ProviderSettings settings) {
+    public WebhookReader webhookReader(ProviderSettings settings) {
         return new AdyenWebhooks(settings);
     }
 

@@ -7,7 +7,7 @@ import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
-import dev.refundfence.provider.report.Fields;
+import dev.refundfence.provider.report.ReportCells;
 import dev.refundfence.provider.report.Report;
 import dev.refundfence.provider.report.ReportFormat;
 import java.time.Instant;
@@ -61,13 +61,13 @@ public final class AdyenReport extends Report {
         if (type.isEmpty()) {
             // A row without a type is a totals row, unless it has a modification reference.
             if (row.optional("modification reference") != null) {
-                passOver("without a type");
+                countSkipped("without a type");
             }
             return null;
         }
         requireAccount(row.text("merchant account"));
-        Instant at = Fields.time(row, "creation date", ZoneOffset.ofHours(ZONES.getOrDefault(row.text("timezone"), 0)));
-        covers(at);
+        Instant at = ReportCells.time(row, "creation date", ZoneOffset.ofHours(ZONES.getOrDefault(row.text("timezone"), 0)));
+        extendPeriod(at);
         // A balance transfer can also open a batch, so only one after the last refund closes it.
         hasClosingRow = type.equals("merchantpayout")
                 || type.equals("balancetransfer")
@@ -78,8 +78,8 @@ public final class AdyenReport extends Report {
             case "chargeback", "secondchargeback" -> line(row, Status.CHARGEBACK, "gross debit (gc)", at);
             case "chargebackreversed" -> line(row, Status.CHARGEBACK_REVERSED, "gross credit (gc)", at);
             default -> {
-                if (givesMoneyBack(type)) {
-                    passOver(row.text("type"));
+                if (namesRefundOrDispute(type)) {
+                    countSkipped(row.text("type"));
                 }
                 yield null;
             }
@@ -87,7 +87,7 @@ public final class AdyenReport extends Report {
     }
 
     @Override
-    protected @Nullable String end() {
+    protected @Nullable String checkComplete() {
         return hasClosingRow
                 ? null
                 : "it may be cut off: no row of the type MerchantPayout or Balancetransfer follows its last refund";
@@ -95,16 +95,16 @@ public final class AdyenReport extends Report {
 
     private static SettlementLine line(CsvRow row, Status status, String amount, Instant at) {
         if (row.text(amount).startsWith("-")) {
-            throw Fields.wrong(row, amount, "without a sign");
+            throw ReportCells.invalid(row, amount, "without a sign");
         }
-        String batch = String.join("", Fields.ids(row, "batch number"));
+        String batch = String.join("", ReportCells.ids(row, "batch number"));
         return new SettlementLine(
                 row.number(),
-                status.isOfDispute() ? null : key(row),
-                Fields.id(row, "modification reference"),
-                Fields.decimal(row, amount, "gross currency"),
+                status.isDispute() ? null : key(row),
+                ReportCells.id(row, "modification reference"),
+                ReportCells.decimal(row, amount, "gross currency"),
                 status,
-                Fields.ids(row, "psp reference"),
+                ReportCells.ids(row, "psp reference"),
                 // One batch can have a dispute's first and second chargeback, which must count as two bookings.
                 row.text("type").equalsIgnoreCase("secondchargeback") ? "second " + batch : batch,
                 false,
@@ -113,7 +113,7 @@ public final class AdyenReport extends Report {
 
     private static @Nullable String key(CsvRow row) {
         String column = "modification merchant reference";
-        return row.text(column).contains("/") ? AdyenGateway.key(row.text(column)) : Fields.key(row, column);
+        return row.text(column).contains("/") ? AdyenGateway.key(row.text(column)) : ReportCells.providerKey(row, column);
     }
 
     public static final class Format extends ReportFormat {
@@ -127,7 +127,7 @@ public final class AdyenReport extends Report {
         }
 
         @Override
-        public boolean marksItsEnd() {
+        public boolean hasEndMarker() {
             return true;
         }
     }

@@ -64,7 +64,7 @@ final class AdyenWebhooks implements WebhookReader {
         if (text == null || !text.stripLeading().startsWith("{")) {
             return new WrongFormat("its body is not JSON: in Adyen's Customer Area, set the webhook's method to JSON");
         }
-        Json webhook = Json.of(text);
+        Json webhook = Json.parse(text);
         if (!webhook.has()) {
             return new WrongFormat("its JSON is cut off or malformed: let every proxy pass the body on unchanged");
         }

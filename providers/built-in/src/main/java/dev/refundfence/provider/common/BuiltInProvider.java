@@ -28,7 +28,7 @@ public abstract class BuiltInProvider implements ProviderType {
     }
 
     @Override
-    public final URI address() {
+    public final URI defaultBaseUrl() {
         return defaultBaseUrl;
     }
 }

@@ -19,7 +19,7 @@ public abstract class HttpGateway implements ProviderGateway {
 
     protected HttpGateway(ProviderSettings settings, int maxBodyBytes) {
         this.settings = settings;
-        this.http = settings.http(maxBodyBytes);
+        this.http = settings.newHttpClient(maxBodyBytes);
     }
 
     @Override

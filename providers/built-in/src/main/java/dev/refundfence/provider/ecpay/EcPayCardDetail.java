@@ -52,8 +52,8 @@ record EcPayCardDetail(ProviderSettings settings) {
         try {
             byte[] data = aes(
                     Cipher.DECRYPT_MODE,
-                    Base64.getDecoder().decode(Json.of(reply).string("Data")));
-            return Json.of(URLDecoder.decode(new String(data, UTF_8), UTF_8))
+                    Base64.getDecoder().decode(Json.parse(reply).string("Data")));
+            return Json.parse(URLDecoder.decode(new String(data, UTF_8), UTF_8))
                     .scalar("RtnValue", "TradeID")
                     .replaceFirst("^0+", "");
         } catch (GeneralSecurityException | IllegalArgumentException unreadable) {

@@ -6,7 +6,7 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
@@ -44,7 +44,7 @@ final class EcPayGateway extends HttpGateway {
     }
 
     @Override
-    public boolean takes(String currency) {
+    public boolean supportsCurrency(String currency) {
         return currency.equals(WholeDollars.TWD);
     }
 
@@ -55,14 +55,14 @@ final class EcPayGateway extends HttpGateway {
                 "Action", "R",
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TradeNo", trade.tradeNo(),
-                "TotalAmount", Long.toString(WholeDollars.of(send.amount()))));
+                "TotalAmount", Long.toString(WholeDollars.toDollars(send.amount()))));
     }
 
     @Override
     public ProviderResult send(CallOrder send) {
         String stored = storedRequest(send);
         EcPayTrade trade = EcPayTrade.of(send.providerPaymentId());
-        return EcPayReplies.toSend(
+        return EcPayReplies.sendResult(
                 settings.get("merchant-id"), trade, post("/CreditDetail/DoAction", EcPayForm.fields(stored)));
     }
 
@@ -75,19 +75,19 @@ final class EcPayGateway extends HttpGateway {
         }
         Map<String, String> fields = Map.of(
                 "CreditRefundId", trade.gwsr(),
-                "CreditAmount", Long.toString(WholeDollars.of(registered)),
+                "CreditAmount", Long.toString(WholeDollars.toDollars(registered)),
                 "CreditCheckCode", settings.get("credit-check-code"));
-        PaymentRead read = EcPayReplies.toRead(trade, post("/CreditDetail/QueryTrade/V2", fields));
-        if (!(read instanceof PaymentRead.Shown shown) || confirmed.contains(trade)) {
+        PaymentRead read = EcPayReplies.readResult(trade, post("/CreditDetail/QueryTrade/V2", fields));
+        if (!(read instanceof PaymentRead.Described shown) || confirmed.contains(trade)) {
             return new PaymentResult(read);
         }
         try {
             return new PaymentResult(
                     confirmGwsr(trade, registered)
                             ? shown
-                            : new PaymentRead.Shown(
-                                    shown.captured(), UNCONFIRMED, false, shown.refunds(), null, shown.total(), PaymentRead.Split.NONE));
-        } catch (UnreadPaymentException unconfirmed) {
+                            : new PaymentRead.Described(
+                                    shown.captured(), UNCONFIRMED, false, shown.coverage(), null, shown.total(), PaymentRead.Split.NONE));
+        } catch (PaymentReadException unconfirmed) {
             return new PaymentResult(new PaymentRead.NoAnswer(unconfirmed.notSent()));
         }
     }
@@ -97,7 +97,7 @@ final class EcPayGateway extends HttpGateway {
      * watch the wrong payment, and a paid refund would look unpaid after a lost reply. Returns false if ECPay names no
      * gwsr for the order, and throws if it names another or does not answer.
      */
-    private boolean confirmGwsr(EcPayTrade trade, Money registered) throws UnreadPaymentException {
+    private boolean confirmGwsr(EcPayTrade trade, Money registered) throws PaymentReadException {
         Map<String, String> fields = Map.of(
                 "MerchantTradeNo", trade.merchantTradeNo(),
                 "TimeStamp", Long.toString(Instant.now().getEpochSecond()));
@@ -117,7 +117,7 @@ final class EcPayGateway extends HttpGateway {
         return true;
     }
 
-    private String gwsrInCardDetail(EcPayTrade trade) throws UnreadPaymentException {
+    private String gwsrInCardDetail(EcPayTrade trade) throws PaymentReadException {
         var cardDetail = new EcPayCardDetail(settings);
         HttpResult result = http.exchange(
                 HttpRequest.newBuilder(cardDetail.address())
@@ -127,7 +127,7 @@ final class EcPayGateway extends HttpGateway {
                 cardDetail.request(trade).getBytes(StandardCharsets.UTF_8));
         return result instanceof HttpResult.Replied reply && JSON_API_UNAVAILABLE.contains(reply.status())
                 ? ""
-                : cardDetail.gwsr(UnreadPaymentException.body(result, EcPayReplies::lockOut));
+                : cardDetail.gwsr(PaymentReadException.requireOkBody(result, EcPayReplies::lockOut));
     }
 
     private HttpResult post(String path, Map<String, String> fields) {

@@ -1,12 +1,12 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class EcPayOrder {
      * form text, sorted by field name.
      */
     static String gwsr(String merchantId, EcPayTrade trade, Money registered, String signed)
-            throws UnreadPaymentException {
+            throws PaymentReadException {
         // ECPay does not encode ItemName and the CustomFields, so a customer could write "&gwsr=1" into them. The
         // fields are sorted: the real gwsr comes before the last ItemName, and the other numbers after the last
         // MerchantID. If two gwsr come before the ItemName, the reply counts as unreadable.
@@ -53,7 +53,7 @@ final class EcPayOrder {
             return gwsrs.getFirst();
         }
         if (!PAID.equals(rest.get("TradeStatus"))) {
-            throw new UnreadPaymentException(
+            throw new PaymentReadException(
                     new NotSent(StopReason.CAPTURE_ENDED, "ECPay shows the payment's order as unpaid", null));
         }
         Money amount = WholeDollars.parse(rest.getOrDefault("TradeAmt", ""));
@@ -63,8 +63,8 @@ final class EcPayOrder {
         return "";
     }
 
-    static UnreadPaymentException misregistered(String what) {
+    static PaymentReadException misregistered(String what) {
         String why = what + "; register a new payment with all three numbers of one order";
-        return new UnreadPaymentException(new NotSent(StopReason.PAYMENT_NOT_FOUND, why, null));
+        return new PaymentReadException(new NotSent(StopReason.PAYMENT_NOT_FOUND, why, null));
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -10,7 +10,7 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ final class EcPayPayment {
     private EcPayPayment() {}
 
     /** Reads the {@code RtnValue} object of ECPay's reply. */
-    static PaymentRead.Shown shown(EcPayTrade trade, Json payment) throws UnreadPaymentException {
+    static PaymentRead.Described parse(EcPayTrade trade, Json payment) throws PaymentReadException {
         require(payment.scalar("TradeID").replaceFirst("^0+", "").equals(trade.gwsr()));
         Money authorised = required(WholeDollars.parse(payment.scalar("amount")));
         List<Row> captures = rows(payment, false);
@@ -90,16 +90,16 @@ final class EcPayPayment {
         String evidence = "{\"TradeID\":\"%s\",\"amount\":%s,\"status\":\"%s\",\"captures\":%s,\"refunds\":%s}"
                 .formatted(
                         trade.gwsr(),
-                        WholeDollars.of(authorised),
+                        WholeDollars.toDollars(authorised),
                         payment.string("status"),
                         sums(captures),
                         sums(refunds));
-        return new PaymentRead.Shown(
+        return new PaymentRead.Described(
                 new Money(amount, WholeDollars.TWD),
                 new RefundedTotal(capture, refunded, refunds.stream().anyMatch(Row::isPending), Map.of(), evidence));
     }
 
-    private static List<Row> rows(Json payment, boolean negative) throws UnreadPaymentException {
+    private static List<Row> rows(Json payment, boolean negative) throws PaymentReadException {
         List<Row> rows = new ArrayList<>();
         if (!payment.has("close_data")) {
             return rows;
@@ -117,9 +117,9 @@ final class EcPayPayment {
         return rows;
     }
 
-    private static State state(String word) throws UnreadPaymentException {
+    private static State state(String word) throws PaymentReadException {
         if (CHARGEBACK.contains(word)) {
-            throw new UnreadPaymentException(
+            throw new PaymentReadException(
                     new NotSent(StopReason.DISPUTED, "ECPay shows a chargeback of the payment (" + word + ")", null));
         }
         return required(STATES.get(word));
@@ -139,7 +139,7 @@ final class EcPayPayment {
         rows.forEach(row -> minor.merge(row.word(), row.minor(), Long::sum));
         return minor.entrySet().stream()
                 .map(sum ->
-                        Json.quoted(sum.getKey()) + ":" + WholeDollars.of(new Money(sum.getValue(), WholeDollars.TWD)))
+                        Json.quoted(sum.getKey()) + ":" + WholeDollars.toDollars(new Money(sum.getValue(), WholeDollars.TWD)))
                 .collect(Collectors.joining(",", "{", "}"));
     }
 }

@@ -3,10 +3,10 @@ package dev.refundfence.provider.ecpay;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WholeDollars;
@@ -27,30 +27,30 @@ public final class EcPayProvider extends BuiltInProvider {
     private static final String STAGING = "payment-stage.ecpay.com.tw";
 
     // The terms come first, because a look-up by difference is refused unless the payment is read.
-    private static final ProviderContract CONTRACT = ProviderContract.SILENT
-            .with(new Terms(false, true, WholeDollars.EXPONENTS, true))
-            .with(new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 3))
+    private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
+            .with(new Capabilities(false, true, WholeDollars.EXPONENTS, true))
+            .with(new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 3))
             .with(new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
                     Duration.ofDays(14),
                     Duration.ofDays(1)))
-            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(20), 1))
+            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(20), 1))
             .with(new AccountTerms(
                     false,
-                    new AccountTerms.Window(LocalTime.of(20, 5), LocalTime.of(20, 35), ZoneId.of("Asia/Taipei"))));
+                    new AccountTerms.DailyWindow(LocalTime.of(20, 5), LocalTime.of(20, 35), ZoneId.of("Asia/Taipei"))));
 
     public EcPayProvider() {
         super("ecpay", CONTRACT, URI.create("https://payment.ecpay.com.tw"));
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         if (!settings.get("merchant-id").matches("[0-9]{1,10}")) {
             errors.add("merchant-id must be the MerchantID from ECPay's dashboard, of up to 10 digits");
         } else {
-            settings.accountFault("merchant-id", STAGING).ifPresent(errors::add);
+            settings.validateAccount("merchant-id", STAGING).ifPresent(errors::add);
         }
         if (!settings.get("hash-key").matches("\\p{Graph}{16}")) {
             errors.add("hash-key must be the HashKey for payments from ECPay's dashboard, of 16 characters");
@@ -71,6 +71,6 @@ public final class EcPayProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isTestAt(STAGING);
+        return settings.isTestMode(STAGING);
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
@@ -18,7 +18,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +39,8 @@ final class EcPayReplies {
 
     private EcPayReplies() {}
 
-    static ProviderResult toSend(String merchantId, EcPayTrade trade, HttpResult http) {
-        return ProviderResult.of(http, reply -> {
+    static ProviderResult sendResult(String merchantId, EcPayTrade trade, HttpResult http) {
+        return ProviderResult.fromHttp(http, reply -> {
             if (reply.status() != 200) {
                 String word = "http_" + reply.status();
                 // A 403 is ECPay's lock-out, but has no content that proves it. A proxy may have written it after the
@@ -61,10 +61,10 @@ final class EcPayReplies {
         });
     }
 
-    static PaymentRead toRead(EcPayTrade trade, HttpResult http) {
+    static PaymentRead readResult(EcPayTrade trade, HttpResult http) {
         try {
-            String text = UnreadPaymentException.body(http, EcPayReplies::lockOut);
-            Json body = Json.of(text);
+            String text = PaymentReadException.requireOkBody(http, EcPayReplies::lockOut);
+            Json body = Json.parse(text);
             NotSent refusal =
                     WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))
                             ? new NotSent(StopReason.CREDENTIALS_REFUSED)
@@ -73,20 +73,20 @@ final class EcPayReplies {
                 return new PaymentRead.NoAnswer(refusal);
             }
             require(body.has("RtnMsg") && body.scalar("RtnMsg").isEmpty());
-            return EcPayPayment.shown(trade, body.object("RtnValue"));
-        } catch (UnreadPaymentException unread) {
+            return EcPayPayment.parse(trade, body.object("RtnValue"));
+        } catch (PaymentReadException unread) {
             return new PaymentRead.NoAnswer(unread.notSent());
         }
     }
 
     /** The signed fields of ECPay's record of an order, in the order of their names. */
-    static String signedOrder(ProviderSettings settings, HttpResult http) throws UnreadPaymentException {
-        String text = UnreadPaymentException.body(http, EcPayReplies::lockOut);
+    static String signedOrder(ProviderSettings settings, HttpResult http) throws PaymentReadException {
+        String text = PaymentReadException.requireOkBody(http, EcPayReplies::lockOut);
         // A reply with an ItemName is no refusal. A customer could write the refusal's code into that field, and so
         // pause every send.
         if (!text.contains("ItemName=")
                 && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.fields(text).get("RtnCode"))) {
-            throw new UnreadPaymentException(new NotSent(StopReason.CREDENTIALS_REFUSED));
+            throw new PaymentReadException(new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
         return required(EcPayForm.signedText(text, settings.get("hash-key"), settings.get("hash-iv")));
     }

@@ -1,12 +1,12 @@
 package dev.refundfence.provider.ledger;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -35,15 +35,15 @@ record LedgerBody(Json json, String text) {
 
     private static final String EVENT_TIME = "timestamp";
 
-    static LedgerBody of(String text) {
-        return new LedgerBody(Json.of(text), text);
+    static LedgerBody parse(String text) {
+        return new LedgerBody(Json.parse(text), text);
     }
 
     /** The entry in a webhook. Refund webhooks omit {@code op}, so it is added here, and so is the event's time. */
     static LedgerBody ofEvent(String text) {
-        Json event = Json.of(text);
+        Json event = Json.parse(text);
         Json entry = event.object("data").with("op", "REFUND").with(EVENT_TIME, event.string(EVENT_TIME));
-        return event.string("type").startsWith("refund.") ? new LedgerBody(entry, text) : of("");
+        return event.string("type").startsWith("refund.") ? new LedgerBody(entry, text) : parse("");
     }
 
     /** When the ledger made this webhook; null for a reply, or if the time is unreadable. */
@@ -59,7 +59,7 @@ record LedgerBody(Json json, String text) {
 
     /** The {@code code} of an error body; empty if there is none. */
     String code() {
-        return Bounded.code(string("code"));
+        return Truncate.code(string("code"));
     }
 
     /** The entry, if every field of one is there and has the right type; else null. */
@@ -109,7 +109,7 @@ record LedgerBody(Json json, String text) {
     private Reply replyWith(String defaultStatus, @Nullable PaymentHint hint) {
         String status = string("status").isEmpty() ? defaultStatus : string("status");
         return new Reply(
-                Bounded.code(status),
+                Truncate.code(status),
                 refunded(),
                 payload(),
                 string("tx_id").isEmpty() ? null : string("tx_id"),
@@ -124,7 +124,7 @@ record LedgerBody(Json json, String text) {
 
     private String payload() {
         // A body that is no JSON object, such as a proxy's error page, is stored as it came.
-        return Bounded.excerpt(json.has() ? json.retain(EVIDENCE_FIELDS).whole() : text);
+        return Truncate.excerpt(json.has() ? json.retain(EVIDENCE_FIELDS).toJson() : text);
     }
 
     private boolean hasText(String... fields) {
@@ -160,9 +160,9 @@ record LedgerBody(Json json, String text) {
         }
 
         /** This entry as a refund. Its {@code tx_id} is both the provider's refund id and our key. */
-        ShownRefund shown(ReportedRefund.Status state, String reason) {
+        ParsedRefund toParsedRefund(ReportedRefund.Status state, String reason) {
             Money requested = Money.isCurrency(currency) ? amount() : null;
-            return new ShownRefund(txId, txId, accountId + "/" + refTx, requested, state, reason);
+            return new ParsedRefund(txId, txId, accountId + "/" + refTx, requested, state, reason);
         }
     }
 }

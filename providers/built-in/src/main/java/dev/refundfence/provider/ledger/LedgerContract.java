@@ -6,10 +6,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ public final class LedgerContract {
     // Our key is the entry's id, so a look-up is one request. It reads the primary, where a commit is visible at once,
     // so one not-found is enough. An entry that is not ours is found by its own id, or in its debit's list.
     private static final LookupPromise LOOKUP = new LookupPromise(
-            List.of(Way.MERCHANT_REFERENCE, Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1);
+            List.of(LookupWay.MERCHANT_REFERENCE, LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1);
 
     // A request normally executes within seconds. The rest allows for a ledger process that was suspended and resumes.
     private static final Duration MAX_IN_FLIGHT = Duration.ofMinutes(10);
@@ -59,14 +59,14 @@ public final class LedgerContract {
 
     // Webhooks are signed, but only hints, because a look-up is cheap. A booked refund may be returned at any time.
     // Amounts follow ISO 4217.
-    private static final Terms TERMS = new Terms(false, true, Map.of());
+    private static final Capabilities TERMS = new Capabilities(false, true, Map.of());
 
     private LedgerContract() {}
 
-    public static final ProviderContract USUAL = ProviderContract.SILENT
+    public static final ProviderContract DEFAULT = ProviderContract.NO_GUARANTEES
             .with(KEY)
             .with(LOOKUP)
             .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, POLLING_WITH_WEBHOOKS, PENDING_FOR, UNKNOWN_FOR))
-            .with(new Wire(CONNECT_TIMEOUT, READ_TIMEOUT, CALLS_PER_SECOND))
+            .with(new HttpLimits(CONNECT_TIMEOUT, READ_TIMEOUT, CALLS_PER_SECOND))
             .with(TERMS);
 }

@@ -8,8 +8,8 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.PaymentRead.Refunds;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
@@ -75,16 +75,16 @@ public final class LedgerGateway extends HttpGateway {
         HttpRequest.Builder refund = signed(refunds, Signable.of("POST", refunds, body, key))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", key);
-        return LedgerReplies.toSend(send, http.exchange(refund, "POST", body));
+        return LedgerReplies.sendResult(send, http.exchange(refund, "POST", body));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, Way way) {
+    public ProviderResult lookUp(CallOrder send, LookupWay way) {
         return switch (way) {
-            case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
+            case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
             // Our key is the ledger's own id of the entry.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
-                LedgerReplies.toLookUp(
+                LedgerReplies.lookUpResult(
                         send, get(url("transactions/" + send.providerKey().value())));
             case LIST_BY_PAYMENT -> {
                 String debit = LedgerPayment.of(send.providerPaymentId()).debitTx();
@@ -102,7 +102,7 @@ public final class LedgerGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return isTxId(providerRefundId)
-                ? LedgerReplies.toFind(providerRefundId, get(url("transactions/" + providerRefundId)))
+                ? LedgerReplies.findResult(providerRefundId, get(url("transactions/" + providerRefundId)))
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of the ledger's"), null);
     }
 
@@ -111,7 +111,7 @@ public final class LedgerGateway extends HttpGateway {
     public PaymentResult readPayment(PaymentQuery query) {
         LedgerPayment payment = LedgerPayment.of(query.providerPaymentId());
         Replied reply = get(url("transactions/" + payment.debitTx())) instanceof Replied any ? any : null;
-        LedgerBody body = LedgerBody.of(reply == null ? "" : reply.body());
+        LedgerBody body = LedgerBody.parse(reply == null ? "" : reply.body());
         LedgerEntry debit = reply != null && reply.status() == 200 ? body.entry() : null;
         if (debit == null
                 ? reply == null || reply.status() != 404 || !body.code().equals("not_found")
@@ -123,10 +123,10 @@ public final class LedgerGateway extends HttpGateway {
                 || !debit.status().equals("OK")
                 || !debit.accountId().equals(payment.accountId())) {
             return new PaymentResult(
-                    new PaymentRead.Shown(new Money(0, query.amount().currency()), null, false, Refunds.EXPLAINED));
+                    new PaymentRead.Described(new Money(0, query.amount().currency()), null, false, RefundCoverage.EXPLAINED));
         }
         PaymentResult listed = super.readPayment(query);
-        if (!(listed.read() instanceof PaymentRead.Shown list)) {
+        if (!(listed.read() instanceof PaymentRead.Described list)) {
             return listed;
         }
         long shown = listed.refunds().stream()
@@ -135,9 +135,9 @@ public final class LedgerGateway extends HttpGateway {
                 .flatMap(refund -> Stream.ofNullable(refund.amount()))
                 .mapToLong(Money::minor)
                 .sum();
-        Refunds refunds = shown < debit.refundedMinor() ? Refunds.UNEXPLAINED : list.refunds();
+        RefundCoverage refunds = shown < debit.refundedMinor() ? RefundCoverage.UNEXPLAINED : list.coverage();
         return new PaymentResult(
-                new PaymentRead.Shown(debit.amount(), null, false, refunds), listed.refunds(), List.of());
+                new PaymentRead.Described(debit.amount(), null, false, refunds), listed.refunds(), List.of());
     }
 
     static boolean isTxId(String text) {

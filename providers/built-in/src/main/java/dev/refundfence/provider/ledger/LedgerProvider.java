@@ -19,11 +19,11 @@ import java.util.List;
 public final class LedgerProvider extends BuiltInProvider {
 
     public LedgerProvider() {
-        super("ledger", LedgerContract.USUAL, URI.create("http://127.0.0.1:8090"));
+        super("ledger", LedgerContract.DEFAULT, URI.create("http://127.0.0.1:8090"));
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         if (settings.get("secret").getBytes(StandardCharsets.UTF_8).length < SigningSecret.MIN_BYTES) {
             errors.add("secret must be the secret shared with the provider, of at least " + SigningSecret.MIN_BYTES
@@ -41,7 +41,7 @@ public final class LedgerProvider extends BuiltInProvider {
     }
 
     @Override
-    public WebhookReader webhooks(ProviderSettings settings) {
+    public WebhookReader webhookReader(ProviderSettings settings) {
         return new LedgerWebhooks(settings.webhookSecrets());
     }
 

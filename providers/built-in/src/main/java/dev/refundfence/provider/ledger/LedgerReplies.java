@@ -1,13 +1,13 @@
 package dev.refundfence.provider.ledger;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
-import dev.refundfence.provider.Listing;
-import dev.refundfence.provider.Listing.ListedRefund;
+import dev.refundfence.provider.RefundListSearch;
+import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -74,11 +74,11 @@ final class LedgerReplies {
         this.action = action;
     }
 
-    static ProviderResult toSend(CallOrder send, HttpResult http) {
+    static ProviderResult sendResult(CallOrder send, HttpResult http) {
         return new LedgerReplies(send, NextAction.SEND).read(http);
     }
 
-    static ProviderResult toLookUp(CallOrder send, HttpResult http) {
+    static ProviderResult lookUpResult(CallOrder send, HttpResult http) {
         return new LedgerReplies(send, NextAction.RECONCILE).read(http);
     }
 
@@ -94,7 +94,7 @@ final class LedgerReplies {
                 ? null
                 : new ProviderEvent(
                         id,
-                        new ProviderEvent.About(entry.txId(), null),
+                        new ProviderEvent.RefundRef(entry.txId(), null),
                         send -> toEvent(send, body),
                         body.webhookReply(),
                         reported(entry, body.eventTime()));
@@ -109,7 +109,7 @@ final class LedgerReplies {
         String payment = entry.accountId() + "/" + entry.refTx();
         return new ReportedRefund(
                 entry.txId(),
-                payment.length() <= ReportedRefund.LONGEST_ID ? List.of(payment) : List.of(),
+                payment.length() <= ReportedRefund.MAX_ID_LENGTH ? List.of(payment) : List.of(),
                 Money.isCurrency(entry.currency()) ? new Money(minor, entry.currency()) : null,
                 status,
                 createdNoLaterThan);
@@ -126,11 +126,11 @@ final class LedgerReplies {
     }
 
     /** Interprets the reply to a request for any refund by its id. */
-    static ProviderResult toFind(String id, HttpResult http) {
+    static ProviderResult findResult(String id, HttpResult http) {
         if (!(http instanceof Replied reply)) {
             return new ProviderResult(new Unknown("no_reply"), null);
         }
-        LedgerBody body = LedgerBody.of(reply.body());
+        LedgerBody body = LedgerBody.parse(reply.body());
         return switch (reply.status()) {
             case 200 -> {
                 // Debits and refunds share one range of ids, so the entry may be a debit.
@@ -158,20 +158,20 @@ final class LedgerReplies {
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
     static ProviderResult fromList(CallOrder send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
-        return Listing.read(
-                send, maxRequests, fetch, body -> page(send, LedgerBody.of(body)), http -> toLookUp(send, http));
+        return RefundListSearch.search(
+                send, maxRequests, fetch, body -> page(send, LedgerBody.parse(body)), http -> lookUpResult(send, http));
     }
 
-    private static Listing.Page page(CallOrder send, LedgerBody body) {
+    private static RefundListSearch.Page page(CallOrder send, LedgerBody body) {
         List<LedgerBody> items = body.items();
         if (items == null) {
-            return Listing.Page.unreadable(body.reply(200));
+            return RefundListSearch.Page.unreadable(body.reply(200));
         }
         List<ListedRefund> refunds = new ArrayList<>();
         for (LedgerBody item : items) {
             LedgerEntry entry = item.entry();
             if (entry == null || !Money.isCurrency(entry.currency())) {
-                return Listing.Page.unreadable(body.reply(200));
+                return RefundListSearch.Page.unreadable(body.reply(200));
             }
             // An entry under another key is never our evidence, even if its id was recorded for our refund.
             Reply evidence = entry.txId().equals(send.providerKey().value()) ? item.reply(200) : null;
@@ -184,12 +184,12 @@ final class LedgerReplies {
                     evidence,
                     report(entry.txId(), item)));
         }
-        return new Listing.Page(body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
+        return new RefundListSearch.Page(body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
     }
 
     private ProviderResult read(HttpResult http) {
-        return ProviderResult.of(http, reply -> {
-            LedgerBody body = LedgerBody.of(reply.body());
+        return ProviderResult.fromHttp(http, reply -> {
+            LedgerBody body = LedgerBody.parse(reply.body());
             // The refusal does not say how much was refunded, and the debit may have taken nothing. A hint of zero only
             // makes us list the debit's refunds.
             PaymentHint hint = ALREADY_REFUNDED_STATUSES.contains(body.string("status"))
@@ -240,12 +240,12 @@ final class LedgerReplies {
             return new Unknown("unreadable_answer");
         }
         if (!entry.op().equals("REFUND")) {
-            return new Mismatch("op " + Bounded.code(entry.op()));
+            return new Mismatch("op " + Truncate.code(entry.op()));
         }
         ReportedRefund.Status status = status(entry);
         boolean isOk = entry.status().equals("OK");
         String code = isOk ? "nothing_to_refund" : entry.status().toLowerCase(Locale.ROOT);
-        ProviderOutcome outcome = entry.shown(status, status == ReportedRefund.Status.UNKNOWN ? entry.status() : code)
+        ProviderOutcome outcome = entry.toParsedRefund(status, status == ReportedRefund.Status.UNKNOWN ? entry.status() : code)
                 .comparedWith(send);
         // A refund that the ledger had accepted is Failed and not Declined, even in the reply to a resend.
         boolean isRefusal = action == NextAction.SEND && (isOk || REFUSED_ENTRIES.contains(entry.status()));

@@ -44,7 +44,7 @@ final class LedgerWebhooks implements WebhookReader {
 
     private static Webhook verifier(String secret) {
         try {
-            return new Webhook(WebhookSecret.of(secret));
+            return new Webhook(WebhookSecret.decode(secret));
         } catch (EmptyWebhookSecretException empty) {
             throw new IllegalArgumentException("must not be empty", empty);
         }

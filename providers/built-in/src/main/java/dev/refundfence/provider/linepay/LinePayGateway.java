@@ -9,7 +9,7 @@ import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
@@ -36,7 +36,7 @@ final class LinePayGateway extends HttpGateway {
     }
 
     @Override
-    public boolean takes(String currency) {
+    public boolean supportsCurrency(String currency) {
         return currency.equals(WholeDollars.TWD);
     }
 
@@ -44,7 +44,7 @@ final class LinePayGateway extends HttpGateway {
     @Override
     public String render(CallOrder send) {
         requirePaymentId(send.providerPaymentId());
-        return "{\"refundAmount\":" + WholeDollars.of(send.amount()) + "}";
+        return "{\"refundAmount\":" + WholeDollars.toDollars(send.amount()) + "}";
     }
 
     @Override
@@ -53,11 +53,11 @@ final class LinePayGateway extends HttpGateway {
         requirePaymentId(send.providerPaymentId());
         String path = PAYMENTS + "/" + send.providerPaymentId() + "/refund";
         HttpResult result = http.exchange(signed(settings.request(path), path, body), "POST", body.getBytes(UTF_8));
-        return ProviderResult.of(result, LinePayReplies::toSend);
+        return ProviderResult.fromHttp(result, LinePayReplies::sendResult);
     }
 
     @Override
-    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+    public FoundPayment findPayment(String id) throws PaymentReadException {
         return new FoundPayment(id, read(id).captured());
     }
 
@@ -65,23 +65,23 @@ final class LinePayGateway extends HttpGateway {
     public PaymentResult readPayment(PaymentQuery query) {
         try {
             return new PaymentResult(read(query.providerPaymentId()));
-        } catch (UnreadPaymentException unread) {
+        } catch (PaymentReadException unread) {
             return new PaymentResult(new PaymentRead.NoAnswer(unread.notSent()));
         }
     }
 
-    private PaymentRead.Shown read(String id) throws UnreadPaymentException {
+    private PaymentRead.Described read(String id) throws PaymentReadException {
         requirePaymentId(id);
         String parameters = "transactionId=" + id;
         HttpRequest.Builder get = signed(settings.request(PAYMENTS + "?" + parameters), PAYMENTS, parameters);
-        String body = UnreadPaymentException.body(http.exchange(get, "GET", new byte[0]), error -> null);
-        return LinePayPayment.read(id, Json.of(body));
+        String body = PaymentReadException.requireOkBody(http.exchange(get, "GET", new byte[0]), error -> null);
+        return LinePayPayment.read(id, Json.parse(body));
     }
 
     /** The value of {@code X-LINE-Authorization}. {@code content} is the body of a POST, or the query of a GET. */
     static String signature(String secret, String path, String content, String nonce) {
         byte[] signed = (secret + path + content + nonce).getBytes(UTF_8);
-        return Base64.getEncoder().encodeToString(Hmac.of(secret.getBytes(UTF_8), signed));
+        return Base64.getEncoder().encodeToString(Hmac.sign(secret.getBytes(UTF_8), signed));
     }
 
     private HttpRequest.Builder signed(HttpRequest.Builder request, String path, String content) {

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.linepay;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -10,7 +10,7 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.HashMap;
 import java.util.List;
@@ -25,22 +25,22 @@ final class LinePayPayment {
 
     private LinePayPayment() {}
 
-    static PaymentRead.Shown read(String id, Json body) throws UnreadPaymentException {
+    static PaymentRead.Described read(String id, Json body) throws PaymentReadException {
         Json payment = payment(id, body);
         long paid = paid(payment);
         Map<String, Long> refunds = refunds(payment);
         long refunded = refunds.values().stream().mapToLong(Long::longValue).sum();
         require(refunded <= paid);
         Capture capture = capture(payment, !refunds.isEmpty());
-        return new PaymentRead.Shown(
+        return new PaymentRead.Described(
                 new Money(paid, WholeDollars.TWD),
                 new RefundedTotal(capture, refunded, false, refunds, evidence(payment, paid, refunded, refunds)));
     }
 
-    private static Json payment(String id, Json body) throws UnreadPaymentException {
+    private static Json payment(String id, Json body) throws PaymentReadException {
         String code = LinePayReplies.code(body);
         if (!code.equals(LinePayReplies.SUCCESS)) {
-            throw new UnreadPaymentException(LinePayReplies.toRead(code));
+            throw new PaymentReadException(LinePayReplies.readFailure(code));
         }
         List<Json> found = required(body.items("info"));
         require(found.size() == 1);
@@ -48,7 +48,7 @@ final class LinePayPayment {
         require(payment.scalar("transactionId").equals(id));
         // LINE Pay describes a refund like a payment, with a positive amount. Only originalTransactionId gives it away.
         if (LinePayReplies.isTransactionId(payment.scalar("originalTransactionId"))) {
-            throw new UnreadPaymentException(new NotSent(
+            throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND, "at LINE Pay this is the id of a refund, not of a payment", null));
         }
         require(!payment.has("transactionType")
@@ -56,7 +56,7 @@ final class LinePayPayment {
         String currency = payment.string("currency");
         require(Money.isCurrency(currency));
         if (!currency.equals(WholeDollars.TWD)) {
-            throw new UnreadPaymentException(
+            throw new PaymentReadException(
                     new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS, "LINE Pay took the payment in " + currency, null));
         }
         return payment;
@@ -66,7 +66,7 @@ final class LinePayPayment {
      * The payment's amount: the sum of {@code payInfo}, whose parts may be a card and points. Some replies lack that,
      * and have only the order's {@code packages}.
      */
-    private static long paid(Json payment) throws UnreadPaymentException {
+    private static long paid(Json payment) throws PaymentReadException {
         long paid = 0;
         for (Json part : required(payment.items(payment.has("payInfo") ? "payInfo" : "packages"))) {
             paid += required(WholeDollars.parse(part.scalar("amount"))).minor();
@@ -75,7 +75,7 @@ final class LinePayPayment {
         return paid;
     }
 
-    private static Map<String, Long> refunds(Json payment) throws UnreadPaymentException {
+    private static Map<String, Long> refunds(Json payment) throws PaymentReadException {
         Map<String, Long> refunds = new HashMap<>();
         // A payment without refunds has no refundList. A null list is not documented, so it counts as unreadable.
         require(!payment.isNull("refundList"));
@@ -92,7 +92,7 @@ final class LinePayPayment {
         return refunds;
     }
 
-    private static Capture capture(Json payment, boolean hasRefunds) throws UnreadPaymentException {
+    private static Capture capture(Json payment, boolean hasRefunds) throws PaymentReadException {
         // Several of LINE Pay's samples have no payStatus. Such a payment counts as captured; if it is not, we expect
         // LINE Pay to refuse the refund.
         if (!payment.has("payStatus") && (hasRefunds || payment.has("transactionType"))) {
@@ -115,7 +115,7 @@ final class LinePayPayment {
                 .collect(Collectors.joining(","));
         return "{\"payment\":%s,\"paid\":%s,\"refunded\":%s,\"refunds\":%s,\"newest\":{%s}}"
                 .formatted(
-                        payment.keeping("transactionId", "payStatus"),
+                        payment.extract("transactionId", "payStatus"),
                         quoted(paid),
                         quoted(refunded),
                         refunds.size(),

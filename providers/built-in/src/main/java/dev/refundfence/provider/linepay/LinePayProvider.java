@@ -2,10 +2,10 @@ package dev.refundfence.provider.linepay;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WholeDollars;
@@ -24,28 +24,28 @@ public final class LinePayProvider extends BuiltInProvider {
     private static final String SANDBOX = "sandbox-api-pay.line.me";
 
     private static final ProviderContract CONTRACT = new ProviderContract(
-            ProviderContract.SILENT.key(),
-            new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
+            ProviderContract.NO_GUARANTEES.key(),
+            new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
             new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofSeconds(5), Duration.ofMinutes(1), Duration.ofMinutes(10)),
                     Duration.ofDays(1),
                     Duration.ofDays(1)),
-            new Wire(Duration.ofSeconds(3), Duration.ofSeconds(20), 2),
-            new Terms(false, true, WholeDollars.EXPONENTS, true));
+            new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(20), 2),
+            new Capabilities(false, true, WholeDollars.EXPONENTS, true));
 
     public LinePayProvider() {
         super("linepay", CONTRACT, URI.create("https://api-pay.line.me"));
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         String channel = settings.get(CHANNEL_ID);
         if (!channel.matches("[0-9]{1,20}")) {
             errors.add("channel-id must be the Channel ID from LINE Pay's merchant centre, which has only digits");
         } else {
-            settings.accountFault(CHANNEL_ID, SANDBOX).ifPresent(errors::add);
+            settings.validateAccount(CHANNEL_ID, SANDBOX).ifPresent(errors::add);
         }
         if (!settings.get(CHANNEL_SECRET).matches("[!-~]{1,255}")) {
             errors.add("channel-secret must be the Channel Secret Key from LINE Pay's merchant centre, without spaces");
@@ -60,6 +60,6 @@ public final class LinePayProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isTestAt(SANDBOX);
+        return settings.isTestMode(SANDBOX);
     }
 }

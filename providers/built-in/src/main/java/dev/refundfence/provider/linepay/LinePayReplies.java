@@ -37,9 +37,9 @@ final class LinePayReplies {
         return CODE.matcher(code).matches() ? code : "";
     }
 
-    static ProviderResult toSend(Replied reply) {
-        Json body = Json.of(reply.body());
-        String evidence = body.keeping("returnCode", "info.refundTransactionId", "info.refundTransactionDate");
+    static ProviderResult sendResult(Replied reply) {
+        Json body = Json.parse(reply.body());
+        String evidence = body.extract("returnCode", "info.refundTransactionId", "info.refundTransactionDate");
         String code = code(body);
         if (reply.status() != 200 || code.isEmpty()) {
             String status = "http_" + reply.status();
@@ -52,7 +52,7 @@ final class LinePayReplies {
     }
 
     /** Why a read whose code is not {@link #SUCCESS} shows no payment. */
-    static NotSent toRead(String code) {
+    static NotSent readFailure(String code) {
         if (code.equals("1150")) {
             return new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,

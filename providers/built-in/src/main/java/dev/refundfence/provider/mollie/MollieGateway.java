@@ -1,26 +1,26 @@
 package dev.refundfence.provider.mollie;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.PaymentRead.Refunds;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.common.HttpGateway;
 import java.math.BigDecimal;
 import java.net.http.HttpRequest;
@@ -79,7 +79,7 @@ final class MollieGateway extends HttpGateway {
                         MollieRefund.KEY,
                         send.providerKey(),
                         Json.optionalField("order_number", orderNumber),
-                        Json.optionalField("description", Bounded.text(description, LONGEST_DESCRIPTION)));
+                        Json.optionalField("description", Truncate.text(description, LONGEST_DESCRIPTION)));
     }
 
     @Override
@@ -88,24 +88,24 @@ final class MollieGateway extends HttpGateway {
         HttpRequest.Builder post = request(payment(send.providerPaymentId()) + "/refunds")
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", send.providerKey().value());
-        return MollieReplies.toSend(send, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
+        return MollieReplies.sendResult(send, http.exchange(post, "POST", body.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, Way way) {
+    public ProviderResult lookUp(CallOrder send, LookupWay way) {
         String payment = payment(send.providerPaymentId());
-        if (way != Way.PROVIDER_ID) {
-            return Listing.read(
+        if (way != LookupWay.PROVIDER_ID) {
+            return RefundListSearch.search(
                     send,
                     contract().lookup().maxRequests(),
                     from -> get(page(payment, from)),
                     body -> MollieReplies.page(send, body),
-                    error -> MollieReplies.toLookUp(send, error));
+                    error -> MollieReplies.lookUpResult(send, error));
         }
         String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return MollieRefund.ID.matcher(id).matches()
-                ? MollieReplies.toLookUpById(send, get(payment + "/refunds/" + id))
+                ? MollieReplies.lookUpByIdResult(send, get(payment + "/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
@@ -113,7 +113,7 @@ final class MollieGateway extends HttpGateway {
     @Override
     public ProviderResult find(String providerRefundId) {
         return MollieRefund.ID.matcher(providerRefundId).matches()
-                ? MollieReplies.toFind(providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
+                ? MollieReplies.findResult(providerRefundId, get("/v2/refunds?limit=1&from=" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of Mollie's"), null);
     }
 
@@ -123,7 +123,7 @@ final class MollieGateway extends HttpGateway {
                 || !MollieRefund.PAYMENT_ID.matcher(presumedPaymentId).matches()) {
             return find(providerRefundId);
         }
-        ProviderResult inPayment = MollieReplies.toFindInPayment(
+        ProviderResult inPayment = MollieReplies.findInPaymentResult(
                 providerRefundId, get(payment(presumedPaymentId) + "/refunds/" + providerRefundId));
         if (!(inPayment.outcome() instanceof NotFound)) {
             return inPayment;
@@ -133,7 +133,7 @@ final class MollieGateway extends HttpGateway {
     }
 
     @Override
-    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+    public FoundPayment findPayment(String id) throws PaymentReadException {
         return new FoundPayment(id, captured(fetchPayment(id)));
     }
 
@@ -170,15 +170,15 @@ final class MollieGateway extends HttpGateway {
                 refunded = later.minor() > refunded.minor() ? later : refunded;
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
-            Refunds judged = Refunds.of(query, refunds, refunded.minor());
+            RefundCoverage judged = RefundCoverage.assess(query, refunds, refunded.minor());
             // A query without a key precedes a bank transfer. Mollie itself refuses a refund that exceeds
             // amountRemaining, but nothing else would stop such a transfer.
             boolean stopsTransfer = query.key() == null
                     && remainsTooLittle(payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
-            Refunds verdict =
-                    (complete && !stopsTransfer) || judged == Refunds.INCLUDE_THIS_ONE ? judged : Refunds.UNEXPLAINED;
-            read = new PaymentRead.Shown(captured, null, false, verdict, verdict == Refunds.UNEXPLAINED ? total : null, null, PaymentRead.Split.NONE);
-        } catch (UnreadPaymentException missing) {
+            RefundCoverage verdict =
+                    (complete && !stopsTransfer) || judged == RefundCoverage.CONTAINS_THIS_REFUND ? judged : RefundCoverage.UNEXPLAINED;
+            read = new PaymentRead.Described(captured, null, false, verdict, verdict == RefundCoverage.UNEXPLAINED ? total : null, null, PaymentRead.Split.NONE);
+        } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), total);
         }
         return new PaymentResult(read, refunds, disputes);
@@ -190,7 +190,7 @@ final class MollieGateway extends HttpGateway {
         return remaining != null && remaining.minor() < Math.min(amount.minor(), leftMinor);
     }
 
-    private static Money captured(Json payment) throws UnreadPaymentException {
+    private static Money captured(Json payment) throws PaymentReadException {
         Money amount = required(MollieRefund.amount(payment, "amount"));
         if (payment.has("amountCaptured")) {
             return required(MollieRefund.amount(payment, "amountCaptured"));
@@ -202,11 +202,11 @@ final class MollieGateway extends HttpGateway {
         };
     }
 
-    private static Money amountOrZero(Json payment, String field, Money captured) throws UnreadPaymentException {
+    private static Money amountOrZero(Json payment, String field, Money captured) throws PaymentReadException {
         return payment.has(field) ? required(MollieRefund.amount(payment, field)) : new Money(0, captured.currency());
     }
 
-    private void listChargebacks(String payment, List<Dispute> disputes) throws UnreadPaymentException {
+    private void listChargebacks(String payment, List<Dispute> disputes) throws PaymentReadException {
         Json page = fetch(payment + "/chargebacks" + LARGEST_PAGE);
         for (Json item : required(page.items("_embedded", "chargebacks"))) {
             disputes.add(required(MollieRefund.chargeback(item, null)));
@@ -215,11 +215,11 @@ final class MollieGateway extends HttpGateway {
     }
 
     /** Adds the payment's refunds to {@code refunds}, and returns whether the list was read to its end. */
-    private boolean listRefunds(String payment, List<ProviderEvent> refunds) throws UnreadPaymentException {
+    private boolean listRefunds(String payment, List<ProviderEvent> refunds) throws PaymentReadException {
         Optional<String> from = Optional.empty();
         for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {
             Json page = fetch(page(payment, from));
-            required(MollieRefund.onPage(page)).forEach(refund -> refunds.add(refund.report()));
+            required(MollieRefund.onPage(page)).forEach(refund -> refunds.add(refund.toEvent()));
             if (MollieRefund.isLast(page)) {
                 return true;
             }
@@ -239,14 +239,14 @@ final class MollieGateway extends HttpGateway {
                 + from.map(id -> "&from=" + id).orElse("");
     }
 
-    private Json fetchPayment(String id) throws UnreadPaymentException {
+    private Json fetchPayment(String id) throws PaymentReadException {
         Json payment = fetch(payment(id));
         require(payment.string("id").equals(id));
         return payment;
     }
 
-    private Json fetch(String path) throws UnreadPaymentException {
-        return Json.of(UnreadPaymentException.body(get(path), MollieReplies::toRead));
+    private Json fetch(String path) throws PaymentReadException {
+        return Json.parse(PaymentReadException.requireOkBody(get(path), MollieReplies::readFailure));
     }
 
     private HttpResult get(String path) {

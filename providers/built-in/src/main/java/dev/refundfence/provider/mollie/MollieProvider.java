@@ -6,10 +6,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookReader;
@@ -25,19 +25,19 @@ import java.util.regex.Pattern;
 public final class MollieProvider extends BuiltInProvider {
 
     // Mollie keeps an idempotency key for an hour, and a request may be in flight that long. So no resend is safe.
-    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+    private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(1), Resend.REPLAYS_ACCEPTED))
             .with(new LookupPromise(
-                    List.of(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2))
+                    List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2))
             .with(new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
-                    TimeLimits.DAILY,
+                    TimeLimits.HOUR_THEN_DAILY,
                     Duration.ofDays(30),
                     Duration.ofDays(1)))
-            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 2))
+            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 2))
             // Some Mollie accounts may refund more than was paid, so we read the payment before each send.
-            .with(new Terms(false, true, Map.of(), true));
+            .with(new Capabilities(false, true, Map.of(), true));
 
     private static final Pattern KEY = Pattern.compile("(live|test)_[A-Za-z0-9]{10,250}");
 
@@ -46,7 +46,7 @@ public final class MollieProvider extends BuiltInProvider {
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         if (!KEY.matcher(settings.get("api-key")).matches()) {
             errors.add("api-key must be the API key of a website profile, live_… or test_…");
@@ -58,7 +58,7 @@ public final class MollieProvider extends BuiltInProvider {
     }
 
     @Override
-    public boolean takesLabels() {
+    public boolean supportsLabels() {
         return true;
     }
 
@@ -68,7 +68,7 @@ public final class MollieProvider extends BuiltInProvider {
     }
 
     @Override
-    public WebhookReader webhooks(ProviderSettings settings) {
+    public WebhookReader webhookReader(ProviderSettings settings) {
         return new MollieWebhooks(mode(settings), settings.webhookSecrets());
     }
 

@@ -1,13 +1,13 @@
 package dev.refundfence.provider.mollie;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A refund in a reply or an event of Mollie's.
  *
- * @param madeAt null if unknown
+ * @param createdAt null if unknown
  * @param evidence the fields to store, without the description and the metadata, which may hold personal data
  */
-record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence) {
+record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evidence) {
 
     /** The field of a refund's metadata that holds our key. */
     static final String KEY = "provider_key";
@@ -36,7 +36,7 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
     static final Pattern PAYMENT_ID = Pattern.compile("tr_[A-Za-z0-9_]{1,250}");
 
     /** Null unless it is a refund with an id, a payment and an exact amount. */
-    static @Nullable MollieRefund of(Json json) {
+    static @Nullable MollieRefund parse(Json json) {
         Money amount = amount(json, "amount");
         if (amount == null
                 || !ID.matcher(json.string("id")).matches()
@@ -45,7 +45,7 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
         }
         // Mollie's own samples show metadata both as an object and as the text of one.
         String key =
-                json.string("metadata", KEY) + Json.of(json.string("metadata")).string(KEY);
+                json.string("metadata", KEY) + Json.parse(json.string("metadata")).string(KEY);
         String word = json.string("status");
         Status status = switch (word) {
             case "refunded" -> Status.SUCCEEDED;
@@ -54,16 +54,16 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
             default -> Status.UNKNOWN;
         };
         return new MollieRefund(
-                new ShownRefund(
+                new ParsedRefund(
                         json.string("id"),
-                        key.isEmpty() ? null : Bounded.code(key),
+                        key.isEmpty() ? null : Truncate.code(key),
                         json.string("paymentId"),
                         amount,
                         status,
                         word,
                         word.equals("queued") ? ReviewReason.INSUFFICIENT_BALANCE : null),
                 json.time("createdAt"),
-                json.keeping("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
+                json.extract("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
     }
 
     /** The refunds on a page of a list; null if any of it is unreadable. */
@@ -73,7 +73,7 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
             return null;
         }
         List<MollieRefund> refunds =
-                items.stream().map(MollieRefund::of).filter(Objects::nonNull).toList();
+                items.stream().map(MollieRefund::parse).filter(Objects::nonNull).toList();
         return refunds.size() == items.size() ? refunds : null;
     }
 
@@ -94,7 +94,7 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
 
     /** Null if the field is no exact amount. */
     static @Nullable Money amount(Json json, String field) {
-        return json.object(field).decimal("value", "currency");
+        return json.object(field).money("value", "currency");
     }
 
     /** A chargeback has no open state: it is lost until it is reversed. Null if it is unreadable. */
@@ -111,7 +111,7 @@ record MollieRefund(ShownRefund shown, @Nullable Instant madeAt, String evidence
                 : null;
     }
 
-    ProviderEvent report() {
-        return shown.event(Objects.requireNonNull(shown.id()), evidence, madeAt);
+    ProviderEvent toEvent() {
+        return parsed.toEvent(Objects.requireNonNull(parsed.id()), evidence, createdAt);
     }
 }

@@ -4,7 +4,7 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -38,9 +38,9 @@ final class MollieReplies {
 
     private MollieReplies() {}
 
-    static ProviderResult toSend(CallOrder send, HttpResult http) {
-        return ProviderResult.of(http, reply -> {
-            Json body = Json.of(reply.body());
+    static ProviderResult sendResult(CallOrder send, HttpResult http) {
+        return ProviderResult.fromHttp(http, reply -> {
+            Json body = Json.parse(reply.body());
             String detail = body.string("detail");
             return switch (mollieErrorStatus(reply)) {
                 case 409 ->
@@ -52,7 +52,7 @@ final class MollieReplies {
                                             DUPLICATE_WINDOW),
                                     reply,
                                     null)
-                            : toLookUp(send, reply);
+                            : lookUpResult(send, reply);
                 case 404, 422 ->
                     error(
                             new Declined(
@@ -63,7 +63,7 @@ final class MollieReplies {
                             REFUNDED_OR_CHARGED_BACK.matcher(detail).find()
                                     ? new PaymentHint(List.of(send.providerPaymentId()), null)
                                     : null);
-                default -> toLookUp(send, reply);
+                default -> lookUpResult(send, reply);
             };
         });
     }
@@ -77,11 +77,11 @@ final class MollieReplies {
                 : ReviewReason.REFUSAL_UNCLEAR;
     }
 
-    static ProviderResult toLookUp(CallOrder send, HttpResult http) {
-        return ProviderResult.of(http, reply -> {
+    static ProviderResult lookUpResult(CallOrder send, HttpResult http) {
+        return ProviderResult.fromHttp(http, reply -> {
             MollieRefund refund =
-                    reply.status() == 200 || reply.status() == 201 ? MollieRefund.of(Json.of(reply.body())) : null;
-            return refund == null ? withoutRefund(reply) : refund.shown().result(send, refund.evidence());
+                    reply.status() == 200 || reply.status() == 201 ? MollieRefund.parse(Json.parse(reply.body())) : null;
+            return refund == null ? withoutRefund(reply) : refund.parsed().toResult(send, refund.evidence());
         });
     }
 
@@ -89,49 +89,49 @@ final class MollieReplies {
      * A 404 is "not found" and not a failure. A cancelled refund used to give a 404, but so does an API key of another
      * profile.
      */
-    static ProviderResult toLookUpById(CallOrder send, HttpResult http) {
+    static ProviderResult lookUpByIdResult(CallOrder send, HttpResult http) {
         return http instanceof Replied reply && mollieErrorStatus(reply) == 404
                 ? error(new NotFound("by its id"), reply, null)
-                : toLookUp(send, http);
+                : lookUpResult(send, http);
     }
 
     /** Interprets a page of the account's refunds that was requested to begin with this id. */
-    static ProviderResult toFind(String id, HttpResult http) {
-        return ProviderResult.of(http, reply -> {
-            List<MollieRefund> page = reply.status() == 200 ? MollieRefund.onPage(Json.of(reply.body())) : null;
+    static ProviderResult findResult(String id, HttpResult http) {
+        return ProviderResult.fromHttp(http, reply -> {
+            List<MollieRefund> page = reply.status() == 200 ? MollieRefund.onPage(Json.parse(reply.body())) : null;
             return page == null || page.isEmpty()
                     ? withoutRefund(reply)
-                    : ProviderResult.found(id, page.getFirst().report());
+                    : ProviderResult.found(id, page.getFirst().toEvent());
         });
     }
 
-    static ProviderResult toFindInPayment(String id, HttpResult http) {
-        return ProviderResult.of(http, reply -> {
-            MollieRefund refund = reply.status() == 200 ? MollieRefund.of(Json.of(reply.body())) : null;
+    static ProviderResult findInPaymentResult(String id, HttpResult http) {
+        return ProviderResult.fromHttp(http, reply -> {
+            MollieRefund refund = reply.status() == 200 ? MollieRefund.parse(Json.parse(reply.body())) : null;
             if (refund != null) {
-                return ProviderResult.found(id, refund.report());
+                return ProviderResult.found(id, refund.toEvent());
             }
             return mollieErrorStatus(reply) == 404 ? error(new NotFound("in its payment"), reply, null) : withoutRefund(reply);
         });
     }
 
-    static Listing.Page page(CallOrder send, String text) {
-        Json body = Json.of(text);
+    static RefundListSearch.Page page(CallOrder send, String text) {
+        Json body = Json.parse(text);
         List<MollieRefund> refunds = MollieRefund.onPage(body);
-        var reply = new Reply("listed", null, body.keeping("count"));
+        var reply = new Reply("listed", null, body.extract("count"));
         return refunds == null
-                ? Listing.Page.unreadable(reply)
-                : new Listing.Page(
+                ? RefundListSearch.Page.unreadable(reply)
+                : new RefundListSearch.Page(
                         reply,
                         refunds.stream()
-                                .map(refund -> refund.shown().listed(send, refund.evidence(), refund.madeAt()))
+                                .map(refund -> refund.parsed().toListedRefund(send, refund.evidence(), refund.createdAt()))
                                 .toList(),
                         MollieRefund.isLast(body),
                         MollieRefund.next(body));
     }
 
     /** Why a payment cannot be read, if the error is Mollie's own and known; else null. */
-    static @Nullable NotSent toRead(Replied reply) {
+    static @Nullable NotSent readFailure(Replied reply) {
         return mollieErrorStatus(reply) == 404
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
@@ -157,7 +157,7 @@ final class MollieReplies {
 
     /** The status of an error that Mollie itself has written; else zero. A proxy may forward a request and then reject the reply. */
     private static int mollieErrorStatus(Replied reply) {
-        Json body = Json.of(reply.body());
+        Json body = Json.parse(reply.body());
         // Any server's error may have status, title and detail (RFC 9457). Only Mollie's also has the HAL content type
         // or a link to Mollie's documentation.
         boolean isMollies = reply.headers().getOrDefault("content-type", "").startsWith("application/hal+json")
@@ -171,8 +171,8 @@ final class MollieReplies {
     }
 
     private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
-        Json body = Json.of(reply.body());
-        String evidence = body.keeping("status", "title", "field");
+        Json body = Json.parse(reply.body());
+        String evidence = body.extract("status", "title", "field");
         return new ProviderResult(outcome, new Reply("http_" + reply.status(), null, evidence, null, null, hint, null))
                 .withReason(body.string("detail"));
     }

@@ -67,7 +67,7 @@ final class MollieWebhooks implements WebhookReader {
     }
 
     private WebhookMessage read(String text) {
-        Json event = Json.of(text);
+        Json event = Json.parse(text);
         String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
         Json entity = event.object("_embedded", "entity");
         String type = event.string("type");
@@ -76,9 +76,9 @@ final class MollieWebhooks implements WebhookReader {
             return new Ignored();
         }
         if (type.startsWith("refund.") || MollieRefund.ID.matcher(named).matches()) {
-            MollieRefund refund = MollieRefund.of(entity);
+            MollieRefund refund = MollieRefund.parse(entity);
             if (refund != null) {
-                return new Authentic(refund.shown().event(id, refund.evidence(), refund.madeAt()));
+                return new Authentic(refund.parsed().toEvent(id, refund.evidence(), refund.createdAt()));
             }
             if (MollieRefund.ID.matcher(named).matches()) {
                 return new Authentic(ProviderEvent.changed(id, named));

@@ -5,7 +5,7 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.WholeDollars;
 import dev.refundfence.provider.common.HttpGateway;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ final class NewebPayGateway extends HttpGateway {
     }
 
     @Override
-    public boolean takes(String currency) {
+    public boolean supportsCurrency(String currency) {
         return currency.equals(WholeDollars.TWD);
     }
 
@@ -39,22 +39,22 @@ final class NewebPayGateway extends HttpGateway {
         NewebPayTrade trade = trade(send.providerPaymentId());
         // CloseType 2 refunds. CloseType 1 would capture the payment.
         return "Amt=%s&MerchantOrderNo=%s&TradeNo=%s&IndexType=1&CloseType=2"
-                .formatted(WholeDollars.of(send.amount()), trade.orderNo(), trade.tradeNo());
+                .formatted(WholeDollars.toDollars(send.amount()), trade.orderNo(), trade.tradeNo());
     }
 
     @Override
     public ProviderResult send(CallOrder send) {
-        return send(send, Sending.now());
+        return send(send, SendContext.now());
     }
 
     @Override
-    public ProviderResult send(CallOrder send, Sending sending) {
+    public ProviderResult send(CallOrder send, SendContext sending) {
         String stored = storedRequest(send);
         NewebPayTrade trade = trade(send.providerPaymentId());
         String form = "RespondType=JSON&Version=1.1&" + stored + "&TimeStamp="
                 + sending.begunAt().getEpochSecond();
         String body = "MerchantID_=" + trade.merchantId() + "&PostData_=" + keys.encrypted(form);
-        return NewebPayReplies.toSend(trade, send.amount(), post("/API/CreditCard/Close", body));
+        return NewebPayReplies.sendResult(trade, send.amount(), post("/API/CreditCard/Close", body));
     }
 
     @Override
@@ -64,7 +64,7 @@ final class NewebPayGateway extends HttpGateway {
         if (registered == null) {
             throw new IllegalArgumentException("NewebPay finds a payment only if it is told the payment's amount");
         }
-        long dollars = WholeDollars.of(registered);
+        long dollars = WholeDollars.toDollars(registered);
         String body =
                 "MerchantID=%s&Version=1.3&RespondType=JSON&TimeStamp=%s&MerchantOrderNo=%s&Amt=%s&CheckValue=%s%s"
                         .formatted(
@@ -74,7 +74,7 @@ final class NewebPayGateway extends HttpGateway {
                                 dollars,
                                 keys.checkValue(trade, dollars),
                                 trade.merchantId().startsWith(COMPOSITE) ? "&Gateway=Composite" : "");
-        return new PaymentResult(NewebPayReplies.toRead(trade, keys, post("/API/QueryTradeInfo", body)));
+        return new PaymentResult(NewebPayReplies.readResult(trade, keys, post("/API/QueryTradeInfo", body)));
     }
 
     private NewebPayTrade trade(String providerPaymentId) {

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.newebpay;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -10,7 +10,7 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.Map;
 import java.util.Set;
@@ -35,26 +35,26 @@ final class NewebPayPayment {
     private NewebPayPayment() {}
 
     /** Reads the {@code Result} object of NewebPay's reply. */
-    static PaymentRead.Shown shown(NewebPayTrade trade, NewebPayKeys keys, Json result) throws UnreadPaymentException {
+    static PaymentRead.Described parse(NewebPayTrade trade, NewebPayKeys keys, Json result) throws PaymentReadException {
         Money amount = required(WholeDollars.parse(result.scalar("Amt")));
         require(amount.minor() > 0 && trade.isNamedIn(result));
-        if (!keys.isCheckCode(result.string("CheckCode"), trade, WholeDollars.of(amount))) {
-            throw new UnreadPaymentException(new NotSent("the payment could not be read: its CheckCode is not valid"));
+        if (!keys.isCheckCode(result.string("CheckCode"), trade, WholeDollars.toDollars(amount))) {
+            throw new PaymentReadException(new NotSent("the payment could not be read: its CheckCode is not valid"));
         }
         String type = result.string("PaymentType");
         if (!type.isEmpty() && !type.equals(CARD)) {
             throw unsupported("it was not paid by card, and only cards are refunded at NewebPay");
         }
         String evidence =
-                result.keeping("TradeNo", "Amt", "TradeStatus", "CloseStatus", "CloseAmt", "BackStatus", "BackBalance");
+                result.extract("TradeNo", "Amt", "TradeStatus", "CloseStatus", "CloseAmt", "BackStatus", "BackBalance");
         if (UNPAID_FAILED_OR_VOIDED.contains(result.scalar("TradeStatus"))) {
-            return new PaymentRead.Shown(amount, new RefundedTotal(Capture.ENDED, 0, false, Map.of(), evidence));
+            return new PaymentRead.Described(amount, new RefundedTotal(Capture.ENDED, 0, false, Map.of(), evidence));
         }
         require(type.equals(CARD));
-        return new PaymentRead.Shown(amount, total(result, amount, evidence));
+        return new PaymentRead.Described(amount, total(result, amount, evidence));
     }
 
-    private static RefundedTotal total(Json result, Money amount, String evidence) throws UnreadPaymentException {
+    private static RefundedTotal total(Json result, Money amount, String evidence) throws PaymentReadException {
         Progress capturing = required(PROGRESS.get(result.scalar("CloseStatus")));
         Progress refunding = required(PROGRESS.get(result.scalar("BackStatus")));
         String status = result.scalar("TradeStatus");
@@ -79,14 +79,14 @@ final class NewebPayPayment {
             case DONE -> refunded > 0;
         };
         if (!agrees) {
-            throw UnreadPaymentException.totalsDisagree(
+            throw PaymentReadException.totalsDisagree(
                     "NewebPay shows %s as left of %s, which does not fit BackStatus %s"
                             .formatted(left, amount, result.scalar("BackStatus")));
         }
         return new RefundedTotal(capture, refunded, refunding == Progress.ON_ITS_WAY, Map.of(), evidence);
     }
 
-    private static UnreadPaymentException unsupported(String why) {
-        return new UnreadPaymentException(new NotSent(StopReason.PAYMENT_UNSUPPORTED, why, null));
+    private static PaymentReadException unsupported(String why) {
+        return new PaymentReadException(new NotSent(StopReason.PAYMENT_UNSUPPORTED, why, null));
     }
 }

@@ -3,10 +3,10 @@ package dev.refundfence.provider.newebpay;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WholeDollars;
@@ -27,32 +27,32 @@ public final class NewebPayProvider extends BuiltInProvider {
     private static final String STAGING = "ccore.newebpay.com";
 
     // The terms come first, because a look-up by difference is refused unless the payment is read.
-    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+    private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             // No partial refunds: a payment has one BackStatus for all its refunds, and we do not know what that shows
             // during a second one.
-            .with(new Terms(false, false, WholeDollars.EXPONENTS, true))
-            .with(new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 1))
+            .with(new Capabilities(false, false, WholeDollars.EXPONENTS, true))
+            .with(new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(10), 3, Duration.ofHours(1), 1))
             .with(new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),
                     Duration.ofDays(14),
                     Duration.ofDays(1)))
-            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(20), 0.2))
+            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(20), 0.2))
             .with(new AccountTerms(
                     false,
-                    new AccountTerms.Window(LocalTime.of(20, 55), LocalTime.of(21, 5), ZoneId.of("Asia/Taipei"))));
+                    new AccountTerms.DailyWindow(LocalTime.of(20, 55), LocalTime.of(21, 5), ZoneId.of("Asia/Taipei"))));
 
     public NewebPayProvider() {
         super("newebpay", CONTRACT, URI.create("https://core.newebpay.com"));
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         if (!settings.get("merchant-id").matches("[A-Za-z0-9]{1,20}")) {
             errors.add("merchant-id must be the shop's MerchantID from NewebPay's dashboard, such as MS…");
         } else {
-            settings.accountFault("merchant-id", STAGING).ifPresent(errors::add);
+            settings.validateAccount("merchant-id", STAGING).ifPresent(errors::add);
         }
         if (!settings.get("hash-key").matches("\\p{Graph}{32}")) {
             errors.add("hash-key must be the shop's HashKey from NewebPay's dashboard, of 32 characters");
@@ -70,6 +70,6 @@ public final class NewebPayProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isTestAt(STAGING);
+        return settings.isTestMode(STAGING);
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.provider.newebpay;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
+import static dev.refundfence.provider.PaymentReadException.require;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.HttpResult;
@@ -16,7 +16,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -31,9 +31,9 @@ final class NewebPayReplies {
 
     private NewebPayReplies() {}
 
-    static ProviderResult toSend(NewebPayTrade trade, Money ordered, HttpResult http) {
-        return ProviderResult.of(http, reply -> {
-            Json body = Json.of(reply.body());
+    static ProviderResult sendResult(NewebPayTrade trade, Money ordered, HttpResult http) {
+        return ProviderResult.fromHttp(http, reply -> {
+            Json body = Json.parse(reply.body());
             String code = body.string("Status");
             if (reply.status() != 200 || !CODE.matcher(code).matches()) {
                 String word = "http_" + reply.status();
@@ -41,7 +41,7 @@ final class NewebPayReplies {
                         reply.status() == 200 ? UNREADABLE : new Unknown(word), new Reply(word, null, "{}"));
             }
             Json result = body.object("Result");
-            String evidence = body.keeping("Status", "Result.Amt", "Result.MerchantOrderNo", "Result.TradeNo");
+            String evidence = body.extract("Status", "Result.Amt", "Result.MerchantOrderNo", "Result.TradeNo");
             if (code.equals(SUCCESS)) {
                 Money amount = WholeDollars.parse(result.scalar("Amt"));
                 return new ProviderResult(accepted(trade, result, ordered, amount), new Reply(code, amount, evidence));
@@ -55,15 +55,15 @@ final class NewebPayReplies {
         });
     }
 
-    static PaymentRead toRead(NewebPayTrade trade, NewebPayKeys keys, HttpResult http) {
+    static PaymentRead readResult(NewebPayTrade trade, NewebPayKeys keys, HttpResult http) {
         try {
-            Json body = Json.of(UnreadPaymentException.body(http, reply -> null));
+            Json body = Json.parse(PaymentReadException.requireOkBody(http, reply -> null));
             String code = body.string("Status");
             require(CODE.matcher(code).matches());
             return code.equals(SUCCESS)
-                    ? NewebPayPayment.shown(trade, keys, body.object("Result"))
+                    ? NewebPayPayment.parse(trade, keys, body.object("Result"))
                     : new PaymentRead.NoAnswer(refusalOfRead(code));
-        } catch (UnreadPaymentException unread) {
+        } catch (PaymentReadException unread) {
             return new PaymentRead.NoAnswer(unread.notSent());
         }
     }

@@ -80,7 +80,7 @@ final class PayPalApi {
                     ? new HttpResult.NeverSent("token_http_" + reply.status())
                     : reply;
         }
-        Json body = Json.of(reply.body());
+        Json body = Json.parse(reply.body());
         Long seconds = body.number("expires_in");
         if (seconds == null || !body.string("access_token").matches("[!-~]{1,4000}")) {
             return new HttpResult.NeverSent("token_unreadable");

@@ -45,7 +45,7 @@ final class PayPalCertificates {
 
     PayPalCertificates(ProviderSettings settings) {
         this.settings = settings;
-        this.http = settings.http(SingleAttemptHttpClient.MAX_BODY_BYTES);
+        this.http = settings.newHttpClient(SingleAttemptHttpClient.MAX_BODY_BYTES);
         this.domain = PayPalProvider.isLive(settings) ? "paypal.com" : "sandbox.paypal.com";
     }
 

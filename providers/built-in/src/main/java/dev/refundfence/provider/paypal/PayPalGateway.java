@@ -5,9 +5,9 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
@@ -15,7 +15,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.common.HttpGateway;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -97,34 +97,34 @@ final class PayPalGateway extends HttpGateway {
                 // Without this header, PayPal's reply has no amount.
                 .header("Prefer", "return=representation");
         String body = storedRequest(send);
-        return PayPalReplies.toSend(send, api.post(post, body));
+        return PayPalReplies.sendResult(send, api.post(post, body));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, Way way) {
-        if (way != Way.PROVIDER_ID) {
+    public ProviderResult lookUp(CallOrder send, LookupWay way) {
+        if (way != LookupWay.PROVIDER_ID) {
             return lookUpInOrder(send);
         }
         String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
         // Validate the id before it goes into a URL, because an operator may have typed it.
         return PayPalRefund.ID.matcher(id).matches()
-                ? PayPalReplies.toLookUp(send, api.get("/v2/payments/refunds/" + id))
+                ? PayPalReplies.lookUpResult(send, api.get("/v2/payments/refunds/" + id))
                 : new ProviderResult(new Unknown("provider_refund_id_malformed"), null);
     }
 
     @Override
     public ProviderResult find(String providerRefundId) {
         return PayPalRefund.ID.matcher(providerRefundId).matches()
-                ? PayPalReplies.toFind(providerRefundId, api.get("/v2/payments/refunds/" + providerRefundId))
+                ? PayPalReplies.findResult(providerRefundId, api.get("/v2/payments/refunds/" + providerRefundId))
                 : new ProviderResult(new NotFound("no id of PayPal's"), null);
     }
 
     @Override
-    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+    public FoundPayment findPayment(String id) throws PaymentReadException {
         HttpResult http = api.get(capture(id));
         // An order's id has the form of a capture's, so only PayPal can tell which of the two this is.
-        HttpResult asOrder = PayPalReplies.isWithheld(http) ? api.get(PayPalPayment.ORDERS + id) : null;
-        if (asOrder == null || PayPalReplies.isWithheld(asOrder)) {
+        HttpResult asOrder = PayPalReplies.isMissingOrForbidden(http) ? api.get(PayPalPayment.ORDERS + id) : null;
+        if (asOrder == null || PayPalReplies.isMissingOrForbidden(asOrder)) {
             return PayPalPayment.found(id, http);
         }
         String captureId = PayPalPayment.onlyCaptureOf(id, asOrder);
@@ -149,7 +149,7 @@ final class PayPalGateway extends HttpGateway {
             if (!(http instanceof Replied reply) || reply.status() != 200) {
                 return List.of("PayPal did not show a webhook of webhook-secrets; it must be this application's.");
             }
-            for (Json type : PayPalRefund.items(Json.of(reply.body()), "event_types")) {
+            for (Json type : PayPalRefund.items(Json.parse(reply.body()), "event_types")) {
                 missing.removeIf(name -> List.of(name, "*").contains(type.string("name")));
             }
         }
@@ -163,9 +163,9 @@ final class PayPalGateway extends HttpGateway {
      * possible: a subscription's capture has no order, and PayPal forgets old orders.
      */
     private ProviderResult lookUpInOrder(CallOrder send) {
-        Function<HttpResult, ProviderResult> onError = http -> ProviderResult.of(http, PayPalReplies::withoutRefund);
+        Function<HttpResult, ProviderResult> onError = http -> ProviderResult.fromHttp(http, PayPalReplies::withoutRefund);
         HttpResult http = api.get(capture(send.providerPaymentId()));
-        Json capture = Json.of(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
+        Json capture = Json.parse(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
         if (!capture.string("id").equals(send.providerPaymentId())) {
             return onError.apply(http);
         }
@@ -174,26 +174,26 @@ final class PayPalGateway extends HttpGateway {
             return noLookUp(capture, "the capture has no order, and only an order lists refunds at PayPal");
         }
         HttpResult listed = api.get(path);
-        return PayPalReplies.isWithheld(listed)
+        return PayPalReplies.isMissingOrForbidden(listed)
                 ? noLookUp(capture, "PayPal does not show the capture's order, and only an order lists refunds")
-                : Listing.read(send, 1, first -> listed, body -> page(send, Json.of(body)), onError);
+                : RefundListSearch.search(send, 1, first -> listed, body -> page(send, Json.parse(body)), onError);
     }
 
     private static ProviderResult noLookUp(Json capture, String why) {
         return new ProviderResult(
                 new NotSent(StopReason.NO_LOOK_UP, why, null),
-                new Reply("no_order", null, capture.keeping("id", "status")));
+                new Reply("no_order", null, capture.extract("id", "status")));
     }
 
-    private static Listing.Page page(CallOrder send, Json body) {
+    private static RefundListSearch.Page page(CallOrder send, Json body) {
         List<PayPalRefund> refunds = PayPalRefund.inOrder(body, send.providerPaymentId(), send.providerKey());
-        var reply = new Reply("listed", null, body.keeping("id", "status"));
+        var reply = new Reply("listed", null, body.extract("id", "status"));
         return refunds == null
-                ? Listing.Page.unreadable(reply)
-                : new Listing.Page(
+                ? RefundListSearch.Page.unreadable(reply)
+                : new RefundListSearch.Page(
                         reply,
                         refunds.stream()
-                                .map(refund -> refund.shown().listed(send, refund.evidence(), refund.madeAt()))
+                                .map(refund -> refund.parsed().toListedRefund(send, refund.evidence(), refund.createdAt()))
                                 .toList(),
                         true,
                         Optional.empty());

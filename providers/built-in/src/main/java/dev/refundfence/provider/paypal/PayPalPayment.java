@@ -1,7 +1,7 @@
 package dev.refundfence.provider.paypal;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
@@ -10,12 +10,12 @@ import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,7 +61,7 @@ final class PayPalPayment {
         PaymentRead read;
         try {
             read = read(fetch(capturePath, "capture"));
-        } catch (UnreadPaymentException missing) {
+        } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), totalHint);
         }
         return new PaymentResult(read, refunds, disputes);
@@ -74,12 +74,12 @@ final class PayPalPayment {
     }
 
     /** Reads the payment from {@code http}, the reply to the request for the capture with that id. */
-    static FoundPayment found(String id, HttpResult http) throws UnreadPaymentException {
+    static FoundPayment found(String id, HttpResult http) throws PaymentReadException {
         return new FoundPayment(id, captured(id, body(http, "capture")));
     }
 
     /** The id of the order's capture. A pending capture counts, and a failed one does not. Refuses an order with none or several. */
-    static String onlyCaptureOf(String orderId, HttpResult http) throws UnreadPaymentException {
+    static String onlyCaptureOf(String orderId, HttpResult http) throws PaymentReadException {
         Json order = body(http, "order");
         List<String> ids = PayPalRefund.items(order, "purchase_units").stream()
                 .flatMap(unit -> PayPalRefund.items(unit, "payments", "captures").stream())
@@ -97,7 +97,7 @@ final class PayPalPayment {
     }
 
     /** The captured amount; zero if the capture has failed or is still pending. */
-    private static Money captured(String id, Json capture) throws UnreadPaymentException {
+    private static Money captured(String id, Json capture) throws PaymentReadException {
         require(capture.string("id").equals(id));
         Money amount = required(PayPalRefund.amount(capture, "amount"));
         String status = capture.string("status");
@@ -114,10 +114,10 @@ final class PayPalPayment {
                 && Set.of("BUYER_COMPLAINT", "CHARGEBACK").contains(capture.string("status_details", "reason"));
     }
 
-    private PaymentRead read(Json capture) throws UnreadPaymentException {
+    private PaymentRead read(Json capture) throws PaymentReadException {
         Money amount = captured(query.providerPaymentId(), capture);
         if (amount.minor() == 0) {
-            return new PaymentRead.Shown(amount, null, false, Refunds.EXPLAINED);
+            return new PaymentRead.Described(amount, null, false, RefundCoverage.EXPLAINED);
         }
         String status = capture.string("status");
         // A capture shows no refunded total, so its status gives only a lower bound, in minor units.
@@ -133,14 +133,14 @@ final class PayPalPayment {
                 : new PaymentHint(ids, status.equals("REFUNDED") ? amount : new Money(0, amount.currency()));
         List<PayPalRefund> listed = inOrder(orderPath(capture));
         List<PayPalRefund> all = new ArrayList<>(Objects.requireNonNullElse(listed, List.of()));
-        all.forEach(refund -> refunds.add(refund.report()));
+        all.forEach(refund -> refunds.add(refund.toListEvent()));
         boolean foundAllKnown = addKnownRefunds(all);
         // If there is an order, its list alone must explain the total, so refunds that were fetched by id are not
         // reported. The exception is a failed refund, which our records must learn of.
         all.stream()
                 .skip(listed == null ? 0 : listed.size())
-                .filter(refund -> listed == null || refund.shown().status() == Status.FAILED)
-                .forEach(refund -> refunds.add(refund.report()));
+                .filter(refund -> listed == null || refund.parsed().status() == Status.FAILED)
+                .forEach(refund -> refunds.add(refund.toListEvent()));
         long total = all.stream()
                 .flatMap(refund -> Stream.ofNullable(refund.total()))
                 .mapToLong(Money::minor)
@@ -159,30 +159,30 @@ final class PayPalPayment {
         // PARTIALLY_REFUNDED may remain after the only refund has failed. So that status is ignored if the order lists
         // any refund.
         long byStatus = minRefunded == 1 && listed != null && !listed.isEmpty() ? 0 : minRefunded;
-        Refunds verdict = Refunds.of(query, refunds, Math.max(byStatus, total) - lost);
+        RefundCoverage verdict = RefundCoverage.assess(query, refunds, Math.max(byStatus, total) - lost);
         boolean mayLackARefund =
                 listed == null && !(foundAllKnown && all.stream().allMatch(PayPalPayment::showsTotal));
-        if ((hasUnclearDispute || mayLackARefund) && verdict == Refunds.EXPLAINED) {
-            verdict = Refunds.UNEXPLAINED;
+        if ((hasUnclearDispute || mayLackARefund) && verdict == RefundCoverage.EXPLAINED) {
+            verdict = RefundCoverage.UNEXPLAINED;
         }
-        return new PaymentRead.Shown(
+        return new PaymentRead.Described(
                 amount,
                 null,
                 isHeld(capture) || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 verdict,
-                verdict == Refunds.UNEXPLAINED ? totalHint : null, null, PaymentRead.Split.NONE);
+                verdict == RefundCoverage.UNEXPLAINED ? totalHint : null, null, PaymentRead.Split.NONE);
     }
 
     /** The capture's refunds in its order; null if there is no order, or PayPal does not show it to us. */
-    private @Nullable List<PayPalRefund> inOrder(@Nullable String order) throws UnreadPaymentException {
+    private @Nullable List<PayPalRefund> inOrder(@Nullable String order) throws PaymentReadException {
         HttpResult http = order == null ? null : api.get(order);
-        return http == null || PayPalReplies.isWithheld(http)
+        return http == null || PayPalReplies.isMissingOrForbidden(http)
                 ? null
                 : required(PayPalRefund.inOrder(body(http, "order"), query.providerPaymentId(), query.key()));
     }
 
     /** Adds the refunds of our records that {@code found} lacks, each by its id. Returns whether PayPal has shown them all. */
-    private boolean addKnownRefunds(List<PayPalRefund> found) throws UnreadPaymentException {
+    private boolean addKnownRefunds(List<PayPalRefund> found) throws PaymentReadException {
         List<String> unlisted = new ArrayList<>(knownRefundIds.get());
         found.forEach(refund -> unlisted.remove(refund.id()));
         if (unlisted.size() > MAX_UNLISTED_REFUNDS) {
@@ -191,9 +191,9 @@ final class PayPalPayment {
         int expected = found.size() + unlisted.size();
         for (String id : unlisted) {
             HttpResult http = PayPalRefund.ID.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
-            if (http != null && !PayPalReplies.isWithheld(http)) {
-                PayPalRefund refund = required(PayPalRefund.of(body(http, "refund"), query.providerPaymentId()));
-                if (refund.id().equals(id) && refund.shown().providerPaymentId().equals(query.providerPaymentId())) {
+            if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
+                PayPalRefund refund = required(PayPalRefund.parse(body(http, "refund"), query.providerPaymentId()));
+                if (refund.id().equals(id) && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
                     found.add(refund);
                 }
             }
@@ -202,15 +202,15 @@ final class PayPalPayment {
     }
 
     private static boolean showsTotal(PayPalRefund refund) {
-        return refund.total() != null || refund.shown().status() == Status.FAILED;
+        return refund.total() != null || refund.parsed().status() == Status.FAILED;
     }
 
-    private void listDisputes() throws UnreadPaymentException {
+    private void listDisputes() throws PaymentReadException {
         Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
         // PayPal may omit "items" if there are no disputes. The page must then have nothing but links and counts.
         require(page.has()
                 && (page.has("items")
-                        || List.of("links", "total_items", "total_pages").containsAll(page.fields())));
+                        || List.of("links", "total_items", "total_pages").containsAll(page.fieldNames())));
         require(PayPalRefund.items(page, "links").stream()
                 .noneMatch(link -> link.string("rel").equals("next")));
         List<Json> items = page.has("items") ? required(page.items("items")) : List.of();
@@ -272,11 +272,11 @@ final class PayPalPayment {
         return Dispute.Status.WON;
     }
 
-    private Json fetch(String path, String resource) throws UnreadPaymentException {
+    private Json fetch(String path, String resource) throws PaymentReadException {
         return body(api.get(path), resource);
     }
 
-    private static Json body(HttpResult http, String resource) throws UnreadPaymentException {
-        return Json.of(UnreadPaymentException.body(http, reply -> PayPalReplies.toRead(reply, resource)));
+    private static Json body(HttpResult http, String resource) throws PaymentReadException {
+        return Json.parse(PaymentReadException.requireOkBody(http, reply -> PayPalReplies.readFailure(reply, resource)));
     }
 }

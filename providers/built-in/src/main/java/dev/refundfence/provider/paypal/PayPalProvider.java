@@ -6,10 +6,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookReader;
@@ -31,21 +31,21 @@ public final class PayPalProvider extends BuiltInProvider {
 
     // PayPal's documents give the key's life both as 45 days and as 6 hours, so we take the shorter. A look-up by list
     // takes three requests: the token, the capture and the order.
-    private static final ProviderContract CONTRACT = ProviderContract.SILENT
+    private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(6), Resend.REPLAYS_ACCEPTED))
-            .with(LookupPromise.by(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT))
-            .with(ProviderContract.SILENT.timeLimits().withWebhooks(TimeLimits.DAILY))
-            .with(new Wire(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
+            .with(LookupPromise.by(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT))
+            .with(ProviderContract.NO_GUARANTEES.timeLimits().withWebhooks(TimeLimits.HOUR_THEN_DAILY))
+            .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(6), 2))
             // The payment is read before each send, because only a read proves a dispute: a webhook's body can be
             // forged.
-            .with(new Terms(false, true, COARSER_THAN_ISO, true));
+            .with(new Capabilities(false, true, COARSER_THAN_ISO, true));
 
     public PayPalProvider() {
         super("paypal", CONTRACT, LIVE);
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         for (String key : List.of("client-id", "client-secret")) {
             if (!settings.get(key).matches("[A-Za-z0-9_-]{10,250}")) {
@@ -61,7 +61,7 @@ public final class PayPalProvider extends BuiltInProvider {
             errors.add("base-url must be https://api-m.sandbox.paypal.com for a /test account, and " + LIVE
                     + " (the default) for a /live one");
         }
-        if (settings.contract().terms().webhookIsProof()) {
+        if (settings.contract().capabilities().webhookIsProof()) {
             errors.add(
                     "contract.webhook-is-proof must not be set, because PayPal's signature does not protect the body");
         }
@@ -69,7 +69,7 @@ public final class PayPalProvider extends BuiltInProvider {
     }
 
     @Override
-    public boolean takesLabels() {
+    public boolean supportsLabels() {
         return true;
     }
 
@@ -79,7 +79,7 @@ public final class PayPalProvider extends BuiltInProvider {
     }
 
     @Override
-    public WebhookReader webhooks(ProviderSettings settings) {
+    public WebhookReader webhookReader(ProviderSettings settings) {
         return new PayPalWebhooks(settings, Clock.systemUTC());
     }
 

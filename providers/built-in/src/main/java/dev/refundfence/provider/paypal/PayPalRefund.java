@@ -9,7 +9,7 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param total all that was refunded of the capture, at least up to and including this refund; null if PayPal does not
  *     say, or if this refund has failed
- * @param madeAt null if unknown
+ * @param createdAt null if unknown
  * @param evidence the fields to store, without the note and the merchant's references, which may hold personal data
  */
 record PayPalRefund(
-        ShownRefund shown, @Nullable Money total, @Nullable Instant madeAt, String evidence) {
+        ParsedRefund parsed, @Nullable Money total, @Nullable Instant createdAt, String evidence) {
 
     /** The form of PayPal's ids, which must be safe in a URL and fit their columns. */
     static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,255}");
@@ -41,7 +41,7 @@ record PayPalRefund(
      * Parses a refund; null unless it has an id, an exact amount and a capture. {@code capture} is assumed if the
      * refund names none, and may be empty.
      */
-    static @Nullable PayPalRefund of(Json json, String capture) {
+    static @Nullable PayPalRefund parse(Json json, String capture) {
         boolean isVersion1 = json.has("amount", "total");
         Money amount = isVersion1 ? unsignedAmount(json.object("amount")) : amount(json, "amount");
         String payment = captureOf(json).isEmpty() ? capture : captureOf(json);
@@ -68,13 +68,13 @@ record PayPalRefund(
                 ? word
                 : json.string("status_details", "reason");
         Money total = isVersion1
-                ? json.object("total_refunded_amount").decimal("value", "currency")
+                ? json.object("total_refunded_amount").money("value", "currency")
                 : amount(json, "seller_payable_breakdown", "total_refunded_amount");
         return new PayPalRefund(
-                new ShownRefund(json.string("id"), key, payment, amount, status, reason.toLowerCase(Locale.ROOT)),
+                new ParsedRefund(json.string("id"), key, payment, amount, status, reason.toLowerCase(Locale.ROOT)),
                 total != null && total.currency().equals(amount.currency()) && status != Status.FAILED ? total : null,
                 json.time("create_time"),
-                json.keeping(
+                json.extract(
                         "id",
                         "status",
                         "state",
@@ -89,7 +89,7 @@ record PayPalRefund(
 
     /** Version 1 writes a refund's amount with or without a minus sign. */
     private static @Nullable Money unsignedAmount(Json amount) {
-        return Json.decimalOf(amount.string("total").replaceFirst("^-", ""), amount.string("currency"));
+        return Json.parseMoney(amount.string("total").replaceFirst("^-", ""), amount.string("currency"));
     }
 
     /** The order's refunds that are of that capture, or have that key; null if it lacks the capture, or a refund is unreadable. */
@@ -99,12 +99,12 @@ record PayPalRefund(
             if (captures.stream().anyMatch(each -> each.string("id").equals(capture))) {
                 List<PayPalRefund> refunds = new ArrayList<>();
                 for (Json item : items(unit, "payments", "refunds")) {
-                    PayPalRefund refund = of(item, captures.size() == 1 ? capture : "");
+                    PayPalRefund refund = parse(item, captures.size() == 1 ? capture : "");
                     if (refund == null) {
                         return null;
                     }
-                    if (refund.shown().providerPaymentId().equals(capture)
-                            || (key != null && key.value().equals(refund.shown().providerKey()))) {
+                    if (refund.parsed().providerPaymentId().equals(capture)
+                            || (key != null && key.value().equals(refund.parsed().providerKey()))) {
                         refunds.add(refund);
                     }
                 }
@@ -129,7 +129,7 @@ record PayPalRefund(
 
     /** Null if the field is no exact amount. */
     static @Nullable Money amount(Json json, String... field) {
-        return json.object(field).decimal("value", "currency_code");
+        return json.object(field).money("value", "currency_code");
     }
 
     /** The elements of an array; empty if it is missing, because PayPal omits empty arrays. */
@@ -138,42 +138,42 @@ record PayPalRefund(
     }
 
     String id() {
-        return Objects.requireNonNull(shown.id());
+        return Objects.requireNonNull(parsed.id());
     }
 
     /** This refund as an entry in a read of its payment. It carries no hint, which would only ask for another read. */
-    ProviderEvent report() {
-        return shown.event(id(), evidence, madeAt);
+    ProviderEvent toListEvent() {
+        return parsed.toEvent(id(), evidence, createdAt);
     }
 
     /** This refund as a webhook's event. Its time is left out, because the body of PayPal's webhooks can be forged. */
-    ProviderEvent event(String eventId) {
-        return withTotal(shown.event(eventId, evidence));
+    ProviderEvent toWebhookEvent(String eventId) {
+        return withTotal(parsed.toEvent(eventId, evidence));
     }
 
     /** This refund as the answer to a look-up by its id. */
-    ProviderEvent found() {
-        return withTotal(report());
+    ProviderEvent toLookUpEvent() {
+        return withTotal(toListEvent());
     }
 
     /** This refund as the reply to a send or a look-up of our refund. */
-    ProviderResult result(CallOrder send) {
-        ProviderResult result = shown.result(send, evidence);
+    ProviderResult toResult(CallOrder send) {
+        ProviderResult result = parsed.toResult(send, evidence);
         return result.outcome().namedRefundId() == null
                 ? result
                 : new ProviderResult(result.outcome(), withTotal(Objects.requireNonNull(result.reply())));
     }
 
     private ProviderEvent withTotal(ProviderEvent event) {
-        return new ProviderEvent(event.id(), event.about(), event.meaning(), withTotal(event.reply()), event.refund());
+        return new ProviderEvent(event.id(), event.refundRef(), event.outcomeFor(), withTotal(event.reply()), event.refund());
     }
 
     /** The refunded total is a hint about other money only if it exceeds this refund's amount. */
     private Reply withTotal(Reply reply) {
         return total == null
                         || total.minor()
-                                <= Objects.requireNonNull(shown.amount()).minor()
+                                <= Objects.requireNonNull(parsed.amount()).minor()
                 ? reply
-                : reply.with(new PaymentHint(List.of(shown.providerPaymentId()), total));
+                : reply.with(new PaymentHint(List.of(parsed.providerPaymentId()), total));
     }
 }

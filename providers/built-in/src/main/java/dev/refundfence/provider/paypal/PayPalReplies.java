@@ -1,6 +1,6 @@
 package dev.refundfence.provider.paypal;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
@@ -49,7 +49,7 @@ final class PayPalReplies {
 
     private PayPalReplies() {}
 
-    static ProviderResult toSend(CallOrder send, HttpResult http) {
+    static ProviderResult sendResult(CallOrder send, HttpResult http) {
         if (http instanceof Replied reply && Set.of(400, 403, 404, 422).contains(reply.status())) {
             List<String> issues = issues(reply);
             // The reply is a refusal only if we know every issue in it. An unknown one, such as DUPLICATE_INVOICE_ID,
@@ -66,7 +66,7 @@ final class PayPalReplies {
                         moneyLeft ? new PaymentHint(List.of(send.providerPaymentId()), null) : null);
             }
         }
-        return ProviderResult.of(http, reply -> accepted(send, reply));
+        return ProviderResult.fromHttp(http, reply -> accepted(send, reply));
     }
 
     /**
@@ -76,9 +76,9 @@ final class PayPalReplies {
     private static ProviderResult accepted(CallOrder send, Replied reply) {
         PayPalRefund refund = refund(reply, send.providerPaymentId());
         if (refund != null) {
-            return refund.result(send);
+            return refund.toResult(send);
         }
-        Json body = Json.of(reply.body());
+        Json body = Json.parse(reply.body());
         String id = body.string("id");
         boolean isMinimal = isSuccess(reply)
                 && !body.has("amount")
@@ -87,27 +87,27 @@ final class PayPalReplies {
         return isMinimal
                 ? new ProviderResult(
                         new Pending(id, "PayPal has accepted it, and its amount is not confirmed yet"),
-                        new Reply("pending", null, body.keeping("id", "status"), id, null))
+                        new Reply("pending", null, body.extract("id", "status"), id, null))
                 : withoutRefund(reply);
     }
 
-    static ProviderResult toLookUp(CallOrder send, HttpResult http) {
-        return ProviderResult.of(http, reply -> {
+    static ProviderResult lookUpResult(CallOrder send, HttpResult http) {
+        return ProviderResult.fromHttp(http, reply -> {
             // A refund without a link to its capture is assumed to be of our payment only if it has our key. Its id
             // does not prove that, because an operator may have typed it.
-            boolean hasOurKey = Json.of(reply.body())
+            boolean hasOurKey = Json.parse(reply.body())
                     .string("custom_id")
                     .equals(send.providerKey().value());
             PayPalRefund refund = refund(reply, hasOurKey ? send.providerPaymentId() : "");
-            return refund == null ? withoutRefund(reply) : refund.result(send);
+            return refund == null ? withoutRefund(reply) : refund.toResult(send);
         });
     }
 
-    static ProviderResult toFind(String id, HttpResult http) {
-        return ProviderResult.of(http, reply -> {
+    static ProviderResult findResult(String id, HttpResult http) {
+        return ProviderResult.fromHttp(http, reply -> {
             PayPalRefund refund = refund(reply, "");
             if (refund != null) {
-                return ProviderResult.found(id, refund.found());
+                return ProviderResult.found(id, refund.toLookUpEvent());
             }
             return isMissing(reply) ? error(new NotFound("by its id"), reply, null) : withoutRefund(reply);
         });
@@ -116,27 +116,27 @@ final class PayPalReplies {
     /**
      * Whether PayPal itself, and not a proxy, says that the resource does not exist or is closed to this application.
      */
-    static boolean isWithheld(HttpResult http) {
+    static boolean isMissingOrForbidden(HttpResult http) {
         return http instanceof Replied reply && (isMissing(reply) || isForbidden(reply));
     }
 
     private static boolean isMissing(Replied reply) {
-        return reply.status() == 404 && Json.of(reply.body()).string("name").equals("RESOURCE_NOT_FOUND");
+        return reply.status() == 404 && Json.parse(reply.body()).string("name").equals("RESOURCE_NOT_FOUND");
     }
 
     private static boolean isForbidden(Replied reply) {
-        return reply.status() == 403 && Json.of(reply.body()).string("name").equals("NOT_AUTHORIZED");
+        return reply.status() == 403 && Json.parse(reply.body()).string("name").equals("NOT_AUTHORIZED");
     }
 
     /** Why a payment cannot be read, if the error is PayPal's own and known; else null. */
-    static @Nullable NotSent toRead(Replied reply, String resource) {
+    static @Nullable NotSent readFailure(Replied reply, String resource) {
         if (resource.equals("disputes") && isForbidden(reply)) {
             return new NotSent(
                     StopReason.CREDENTIALS_REFUSED,
                     "permission_missing: the application needs the feature Customer disputes",
                     null);
         }
-        return resource.equals("capture") && isWithheld(reply)
+        return resource.equals("capture") && isMissingOrForbidden(reply)
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
                         "PayPal does not show the capture; the id may be its order's, or the credentials another application's",
@@ -146,7 +146,7 @@ final class PayPalReplies {
 
     /** Null unless PayPal itself has rejected the request before processing it, for its rate limit or credentials. */
     static @Nullable NotSent rejection(Replied reply) {
-        Json body = Json.of(reply.body());
+        Json body = Json.parse(reply.body());
         if (reply.status() == 429 && body.string("name").equals("RATE_LIMIT_REACHED")) {
             return new NotSent("rate_limited", reply.retryAfter());
         }
@@ -177,7 +177,7 @@ final class PayPalReplies {
     }
 
     private static @Nullable PayPalRefund refund(Replied reply, String assumedCapture) {
-        return isSuccess(reply) ? PayPalRefund.of(Json.of(reply.body()), assumedCapture) : null;
+        return isSuccess(reply) ? PayPalRefund.parse(Json.parse(reply.body()), assumedCapture) : null;
     }
 
     private static boolean isSuccess(Replied reply) {
@@ -202,17 +202,17 @@ final class PayPalReplies {
     }
 
     private static List<String> issues(Replied reply) {
-        Json body = Json.of(reply.body());
+        Json body = Json.parse(reply.body());
         return body.string("name").isEmpty()
                 ? List.of()
                 : PayPalRefund.items(body, "details").stream()
-                        .map(detail -> Bounded.code(detail.string("issue")).replaceAll("\\W", "_"))
+                        .map(detail -> Truncate.code(detail.string("issue")).replaceAll("\\W", "_"))
                         .toList();
     }
 
     private static ProviderResult error(ProviderOutcome outcome, Replied reply, @Nullable PaymentHint hint) {
-        Json body = Json.of(reply.body());
-        String evidence = body.keeping("name", "error", "debug_id");
+        Json body = Json.parse(reply.body());
+        String evidence = body.extract("name", "error", "debug_id");
         String details = PayPalRefund.items(body, "details").stream()
                 .map(detail -> detail.string("issue") + " " + detail.string("description"))
                 .collect(Collectors.joining(" "));

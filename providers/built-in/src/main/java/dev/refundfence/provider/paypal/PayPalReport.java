@@ -5,7 +5,7 @@ import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
-import dev.refundfence.provider.report.Fields;
+import dev.refundfence.provider.report.ReportCells;
 import dev.refundfence.provider.report.Report;
 import dev.refundfence.provider.report.ReportFormat;
 import java.time.ZoneOffset;
@@ -51,8 +51,8 @@ public final class PayPalReport extends Report {
             }
             case "SH" -> {
                 requireAccount(row.cell(3));
-                covers(Fields.time("the period's start", row.cell(1), ZoneOffset.UTC));
-                covers(Fields.time("the period's end", row.cell(2), ZoneOffset.UTC));
+                extendPeriod(ReportCells.time("the period's start", row.cell(1), ZoneOffset.UTC));
+                extendPeriod(ReportCells.time("the period's end", row.cell(2), ZoneOffset.UTC));
             }
             case "CH" -> {
                 csv.useAsHeader(row);
@@ -66,7 +66,7 @@ public final class PayPalReport extends Report {
             case "FF" -> footerCount = row.cell(1);
             case "FH", "SF", "SC", "RF", "RC" -> {}
             default ->
-                throw new IllegalArgumentException("it begins with " + Fields.quoted(row.cell(0))
+                throw new IllegalArgumentException("it begins with " + ReportCells.quoted(row.cell(0))
                         + ", which no row at this place of the report does");
         }
         return null;
@@ -86,7 +86,7 @@ public final class PayPalReport extends Report {
         if (status == null) {
             // The event codes T11xx and T12xx are reversals and adjustments, which may give money back.
             if (event.matches("T1[12].*")) {
-                passOver(event);
+                countSkipped(event);
             }
             return null;
         }
@@ -94,23 +94,23 @@ public final class PayPalReport extends Report {
         boolean isDebit = event.endsWith("DR");
         return new SettlementLine(
                 row.number(),
-                status.isOfDispute() ? null : Fields.key(row, "invoice id", "custom field"),
-                Fields.id(row, isDebit ? "transaction id" : "paypal reference id"),
-                Fields.hundredths(row, "gross transaction amount", "gross transaction currency"),
+                status.isDispute() ? null : ReportCells.providerKey(row, "invoice id", "custom field"),
+                ReportCells.id(row, isDebit ? "transaction id" : "paypal reference id"),
+                ReportCells.hundredths(row, "gross transaction amount", "gross transaction currency"),
                 status,
-                isDebit ? Fields.ids(row, "paypal reference id") : List.of(),
-                Fields.id(row, "transaction id"),
+                isDebit ? ReportCells.ids(row, "paypal reference id") : List.of(),
+                ReportCells.id(row, "transaction id"),
                 false,
-                Fields.time(row, "transaction completion date", ZoneOffset.UTC));
+                ReportCells.time(row, "transaction completion date", ZoneOffset.UTC));
     }
 
     @Override
-    protected @Nullable String end() {
+    protected @Nullable String checkComplete() {
         if (footerCount == null) {
             throw new IllegalArgumentException("it is cut off: its last row, FF, is missing. Download it again");
         }
         if (!footerCount.matches("0*" + transactions)) {
-            throw new IllegalArgumentException("its last row counts " + Fields.quoted(footerCount)
+            throw new IllegalArgumentException("its last row counts " + ReportCells.quoted(footerCount)
                     + " transactions, and it has " + transactions + ". Download it again");
         }
         return null;
@@ -123,7 +123,7 @@ public final class PayPalReport extends Report {
         }
 
         @Override
-        public boolean marksItsEnd() {
+        public boolean hasEndMarker() {
             return true;
         }
     }

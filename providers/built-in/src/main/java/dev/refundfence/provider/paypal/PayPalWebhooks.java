@@ -122,7 +122,7 @@ final class PayPalWebhooks implements WebhookReader {
         // The body's hash is the event's id. With PayPal's own event id, a forged body could make the genuine event
         // look like a duplicate.
         String id = Sha256.hex(text);
-        Json event = Json.of(text);
+        Json event = Json.parse(text);
         Json resource = event.object("resource");
         String type = event.string("event_type");
         List<String> captures = List.of();
@@ -130,9 +130,9 @@ final class PayPalWebhooks implements WebhookReader {
         if (type.matches("PAYMENT\\.((CAPTURE|SALE)\\.REFUNDED|REFUND\\..+)")) {
             // A refund that names no capture is stored as unreadable. As a hint it would hold up the sends of every
             // payment.
-            PayPalRefund refund = PayPalRefund.of(resource, "");
+            PayPalRefund refund = PayPalRefund.parse(resource, "");
             if (refund != null) {
-                return new Authentic(refund.event(id));
+                return new Authentic(refund.toWebhookEvent(id));
             }
         } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.REVERSED")) {
             // A reversal looks like a refund, but a dispute or a bank has taken the money. Reading the payment tells

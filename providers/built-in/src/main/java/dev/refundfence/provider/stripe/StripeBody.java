@@ -1,6 +1,6 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.Dispute;
@@ -9,7 +9,7 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -60,12 +60,12 @@ record StripeBody(Json json, String text) {
     /** The last epoch second of the year 9999. */
     private static final long LAST_SECOND = 253_402_300_799L;
 
-    static StripeBody of(String text) {
-        return new StripeBody(Json.of(text), text);
+    static StripeBody parse(String text) {
+        return new StripeBody(Json.parse(text), text);
     }
 
     /** The object that this event is about, its {@code data.object}. */
-    StripeBody ofEvent() {
+    StripeBody eventObject() {
         return object("data").object("object");
     }
 
@@ -74,7 +74,7 @@ record StripeBody(Json json, String text) {
         if (!isCharge()) {
             return this;
         }
-        return elements("refunds", "data").stream().findFirst().orElseGet(() -> of(""));
+        return elements("refunds", "data").stream().findFirst().orElseGet(() -> parse(""));
     }
 
     private boolean isCharge() {
@@ -118,7 +118,7 @@ record StripeBody(Json json, String text) {
 
     /** The refund, if every field that matters is there and has the right type; else null. */
     @Nullable
-    StripeEntry entry() {
+    StripeRefund entry() {
         Long amount = json.number("amount");
         if (!string("object").equals("refund")
                 || !ID.matcher(string("id")).matches()
@@ -127,14 +127,14 @@ record StripeBody(Json json, String text) {
             return null;
         }
         String ourKey = string("metadata", StripeRequest.PROVIDER_KEY);
-        return new StripeEntry(
+        return new StripeRefund(
                 string("id"),
                 string("status"),
                 amount,
                 string("currency"),
                 idIn("payment_intent").isEmpty() ? idIn("charge") : idIn("payment_intent"),
                 ourKey.isEmpty() ? null : ourKey,
-                madeAt(),
+                createdAt(),
                 reason(),
                 idIn("balance_transaction"));
     }
@@ -145,7 +145,7 @@ record StripeBody(Json json, String text) {
             return new BankDetailsWait(time("next_action", "display_details", "expires_at")).reason();
         }
         String code = string("failure_reason").isEmpty() ? string("pending_reason") : string("failure_reason");
-        return Bounded.code(code.isEmpty() ? string("status") : code);
+        return Truncate.code(code.isEmpty() ? string("status") : code);
     }
 
     /** The object's amount; null unless it is above zero and valid in a known currency. */
@@ -170,7 +170,7 @@ record StripeBody(Json json, String text) {
 
     /** When the object or event was created, by Stripe's clock; null if missing. */
     @Nullable
-    Instant madeAt() {
+    Instant createdAt() {
         return time("created");
     }
 
@@ -290,11 +290,11 @@ record StripeBody(Json json, String text) {
     }
 
     Reply reply(String defaultStatus, @Nullable PaymentHint hint) {
-        StripeEntry refund = entry();
+        StripeRefund refund = entry();
         String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
         return refund == null
                 ? new Reply(status, null, payload(), null, null, hint, null)
-                : new Reply(Bounded.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint, null);
+                : new Reply(Truncate.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint, null);
     }
 
     private @Nullable String bankReference() {
@@ -306,7 +306,7 @@ record StripeBody(Json json, String text) {
         Json error = json.object("error");
         Json kept = error.has() ? error.retain(EVIDENCE_ERROR_FIELDS) : json.retain(EVIDENCE_FIELDS).retain(EVIDENCE_METADATA_FIELDS, "metadata");
         // A body that is no JSON object, such as a proxy's error page, is stored as it came.
-        return Bounded.excerpt(json.has() ? kept.whole() : text);
+        return Truncate.excerpt(json.has() ? kept.toJson() : text);
     }
 
     /**
@@ -318,18 +318,18 @@ record StripeBody(Json json, String text) {
      * @param currency in lower case
      * @param paymentId its payment intent, or its charge if that has none; empty if it names neither
      * @param providerKey our key in its metadata; null if it has none, as when it was created in the Dashboard
-     * @param madeAt when it was created, by Stripe's clock; null if missing
+     * @param createdAt when it was created, by Stripe's clock; null if missing
      * @param reason why it is pending or failed; its status if Stripe gives no reason
      * @param balanceTransaction the id of its balance transaction; empty if it names none
      */
-    record StripeEntry(
+    record StripeRefund(
             String id,
             String status,
             long wireAmount,
             String currency,
             String paymentId,
             @Nullable String providerKey,
-            @Nullable Instant madeAt,
+            @Nullable Instant createdAt,
             String reason,
             String balanceTransaction) {
 
@@ -349,9 +349,9 @@ record StripeBody(Json json, String text) {
             return StripeAmounts.fromWire(wireAmount, currency);
         }
 
-        ShownRefund shown() {
+        ParsedRefund toParsedRefund() {
             String why = state() == ReportedRefund.Status.UNKNOWN ? status : reason;
-            return new ShownRefund(id, providerKey, paymentId, amount(), state(), why, reviewReason());
+            return new ParsedRefund(id, providerKey, paymentId, amount(), state(), why, reviewReason());
         }
 
         private @Nullable ReviewReason reviewReason() {

@@ -6,10 +6,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import java.time.Duration;
 import java.util.List;
 
@@ -24,7 +24,7 @@ public final class StripeContract {
     // Only search is documented as lagging, but lists are not guaranteed to be current, so one not-found is not enough.
     // Two pages hold 200 refunds of one payment.
     private static final LookupPromise LOOKUP = new LookupPromise(
-            List.of(Way.PROVIDER_ID, Way.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2);
+            List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2);
 
     // Stripe does not document how long a request may execute after its connection broke, so the default of an hour
     // applies.
@@ -40,19 +40,19 @@ public final class StripeContract {
     private static final Duration UNKNOWN_FOR = Duration.ofDays(1);
 
     // Half of one endpoint's rate limit, because the merchant's other systems use the same account.
-    private static final Wire WIRE = new Wire(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
+    private static final HttpLimits WIRE = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
 
     // Webhooks arrive late, twice and in any order, so they are hints.
     // A refund may be returned, with no documented deadline.
     // A refund request has no currency, so the payment is read first.
-    private static final Terms TERMS = new Terms(false, true, StripeAmounts.COARSER_THAN_ISO, true);
+    private static final Capabilities TERMS = new Capabilities(false, true, StripeAmounts.COARSER_THAN_ISO, true);
 
     private StripeContract() {}
 
-    public static final ProviderContract USUAL = ProviderContract.SILENT
+    public static final ProviderContract DEFAULT = ProviderContract.NO_GUARANTEES
             .with(KEY)
             .with(LOOKUP)
-            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, TimeLimits.DAILY, PENDING_FOR, UNKNOWN_FOR))
+            .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, TimeLimits.HOUR_THEN_DAILY, PENDING_FOR, UNKNOWN_FOR))
             .with(WIRE)
             .with(TERMS);
 }

@@ -6,12 +6,12 @@ import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Split;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ final class StripeGateway extends HttpGateway {
     }
 
     @Override
-    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+    public FoundPayment findPayment(String id) throws PaymentReadException {
         requirePaymentId(id);
         return StripePayments.findPayment(id, this::get);
     }
@@ -53,13 +53,13 @@ final class StripeGateway extends HttpGateway {
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
     @Override
     public String render(CallOrder send) {
-        return render(send, PaymentRead.NONE);
+        return render(send, PaymentRead.NOT_READ);
     }
 
     @Override
     public String render(CallOrder send, PaymentRead read) {
-        Split split = read instanceof PaymentRead.Shown shown ? shown.split() : Split.NONE;
-        return StripeRequest.of(send, RefundLabels.of(send, settings), SellersShare.takenBack(settings, split))
+        Split split = read instanceof PaymentRead.Described shown ? shown.split() : Split.NONE;
+        return StripeRequest.of(send, RefundLabels.of(send, settings), ConnectSettings.takenBack(settings, split))
                 .toString();
     }
 
@@ -76,19 +76,19 @@ final class StripeGateway extends HttpGateway {
         HttpRequest.Builder post = request(REFUNDS, stored.version())
                 .header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8")
                 .header("Idempotency-Key", send.providerKey().value());
-        return StripeReplies.toSend(
+        return StripeReplies.sendResult(
                 send, http.exchange(post, "POST", stored.form().getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, Way way) {
+    public ProviderResult lookUp(CallOrder send, LookupWay way) {
         return switch (way) {
-            case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.NO_WAY, null);
+            case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
             case PROVIDER_ID -> {
                 String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
                 // Validate the id: an operator may have typed it.
                 yield StripeBody.ID.matcher(id).matches()
-                        ? StripeReplies.toLookUp(send, get(REFUNDS + "/" + id))
+                        ? StripeReplies.lookUpResult(send, get(REFUNDS + "/" + id))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
             // Our key is only metadata, by which Stripe cannot filter refunds, so list the payment's refunds.
@@ -103,14 +103,14 @@ final class StripeGateway extends HttpGateway {
     public PaymentResult readPayment(PaymentQuery query) {
         requirePaymentId(query.providerPaymentId());
         PaymentResult result = StripePayments.read(query, contract().lookup().maxRequests(), this::get);
-        if (result.read() instanceof PaymentRead.Shown shown
+        if (result.read() instanceof PaymentRead.Described shown
                 && shown.split() != Split.NONE
-                && !SellersShare.isDecided(settings)) {
-            var undecided = new PaymentRead.Shown(
+                && !ConnectSettings.isConfigured(settings)) {
+            var undecided = new PaymentRead.Described(
                     shown.captured(),
-                    SellersShare.UNDECIDED,
+                    ConnectSettings.NOT_CONFIGURED,
                     shown.disputeOpen(),
-                    shown.refunds(),
+                    shown.coverage(),
                     shown.hint(),
                     null,
                     shown.split());
@@ -129,7 +129,7 @@ final class StripeGateway extends HttpGateway {
     @Override
     public @Nullable Money balance(String currency) {
         return get("/v1/balance") instanceof HttpResult.Replied reply && reply.status() == 200
-                ? StripeBody.of(reply.body()).available(currency)
+                ? StripeBody.parse(reply.body()).available(currency)
                 : null;
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
@@ -13,7 +13,7 @@ import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.PaymentRead.Refunds;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
@@ -25,8 +25,8 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
-import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
+import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.stripe.StripeBody.StripeRefund;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -82,18 +82,18 @@ final class StripePayments {
         PaymentRead read;
         try {
             read = payment.read(query);
-        } catch (UnreadPaymentException missing) {
+        } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.totalHint);
         }
         // These reports carry no hints, because a hint would only ask for another read of the payment.
         List<ProviderEvent> refunds = payment.listed.stream()
-                .map(item -> Objects.requireNonNull(StripeReplies.report(item.string("id"), item, null)))
+                .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
                 .toList();
         return new PaymentResult(read, refunds, payment.disputes);
     }
 
     /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes at most two requests. */
-    static FoundPayment findPayment(String id, Function<String, HttpResult> get) throws UnreadPaymentException {
+    static FoundPayment findPayment(String id, Function<String, HttpResult> get) throws PaymentReadException {
         StripePayments payment = new StripePayments(id, get, 0);
         StripeBody found = payment.fetchById();
         if (!payment.isChargeOfIntent(found)) {
@@ -116,17 +116,17 @@ final class StripePayments {
      */
     static ProviderResult find(String id, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS + "/" + id);
-        ProviderResult result = StripeReplies.toFind(id, http);
+        ProviderResult result = StripeReplies.findResult(id, http);
         if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
             return result;
         }
-        StripeEntry refund = Objects.requireNonNull(StripeBody.of(reply.body()).entry());
+        StripeRefund refund = Objects.requireNonNull(StripeBody.parse(reply.body()).entry());
         StripePayments payment = new StripePayments(refund.paymentId(), get, maxPages);
         return switch (payment.fetchKindOf(refund, false)) {
             case REFUND ->
                 payment.totalHint == null
                         ? result
-                        : ProviderResult.found(id, StripeReplies.report(id, StripeBody.of(reply.body()), payment.totalHint));
+                        : ProviderResult.found(id, StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.totalHint));
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
             case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null, result.reports());
             // The entry stays an unconfirmed hint, which counts meanwhile. If it were confirmed now, a released rest
@@ -154,9 +154,9 @@ final class StripePayments {
         if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
             return result;
         }
-        StripeBody page = StripeBody.of(reply.body());
+        StripeBody page = StripeBody.parse(reply.body());
         List<StripeBody> items = page.items();
-        StripeEntry oldest =
+        StripeRefund oldest =
                 items == null || items.isEmpty() ? null : items.getLast().entry();
         Kind kind = oldest == null || !page.isLastPage() ? Kind.REFUND : payment.fetchKindOf(oldest, true);
         if (oldest == null || kind == Kind.REFUND || kind == Kind.UNANSWERED) {
@@ -168,11 +168,11 @@ final class StripePayments {
         return new ProviderResult(result.outcome(), result.reply(), others);
     }
 
-    private PaymentRead read(PaymentQuery query) throws UnreadPaymentException {
+    private PaymentRead read(PaymentQuery query) throws PaymentReadException {
         StripeBody payment = fetchPayment();
         Money captured = captured(payment);
         if (captured.minor() == 0) {
-            return new PaymentRead.Shown(captured, null, false, Refunds.EXPLAINED);
+            return new PaymentRead.Described(captured, null, false, RefundCoverage.EXPLAINED);
         }
         StripeBody charge = chargeOf(payment);
         long refunded = recordRefundedTotal(charge, captured.currency());
@@ -184,9 +184,9 @@ final class StripePayments {
         boolean matchesOurRecords = ours != null && total != null && total.minor() == ours;
         // The list is skipped only if Stripe and our records both show zero. Equal totals above zero prove nothing: one
         // of our refunds may have come back, and somebody else made one of the same amount.
-        Refunds refunds =
-                matchesOurRecords && refunded == 0 ? Refunds.EXPLAINED : listAndAssessRefunds(query, charge, captured.currency(), matchesOurRecords);
-        return new PaymentRead.Shown(
+        RefundCoverage refunds =
+                matchesOurRecords && refunded == 0 ? RefundCoverage.EXPLAINED : listAndAssessRefunds(query, charge, captured.currency(), matchesOurRecords);
+        return new PaymentRead.Described(
                 captured,
                 charge.idIn("source_transfer").isEmpty() ? null : FROM_PLATFORM,
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
@@ -196,7 +196,7 @@ final class StripePayments {
                 splitOf(payment, charge));
     }
 
-    private Money captured(StripeBody payment) throws UnreadPaymentException {
+    private Money captured(StripeBody payment) throws PaymentReadException {
         boolean isCharge = StripeRequest.isCharge(paymentId);
         long wire = required(payment.number(isCharge ? "amount_captured" : "amount_received"));
         // A bank debit's charge may show a captured amount while it is pending, or after it has failed.
@@ -217,7 +217,7 @@ final class StripePayments {
     }
 
     /** Returns the charge's refunded total in Stripe's unit, and remembers it as a hint in {@link #totalHint}. */
-    private long recordRefundedTotal(StripeBody charge, String currency) throws UnreadPaymentException {
+    private long recordRefundedTotal(StripeBody charge, String currency) throws PaymentReadException {
         long refunded = required(charge.number("amount_refunded"));
         require(charge.number("amount") != null && charge.number("amount_captured") != null);
         Money total = StripeAmounts.fromWire(refunded, currency);
@@ -229,7 +229,7 @@ final class StripePayments {
     }
 
     // A charge stays marked as disputed after an inquiry or a win, and neither stops a refund.
-    private void listDisputes() throws UnreadPaymentException {
+    private void listDisputes() throws PaymentReadException {
         StripeBody page = fetch(listOf("/v1/disputes"), "Disputes");
         List<StripeBody> items = required(page.items());
         require(page.isLastPage() && !items.isEmpty());
@@ -242,10 +242,10 @@ final class StripePayments {
     }
 
     /** Lists the refunds into {@link #listed}, without a released rest, and judges whether they explain the total. */
-    private Refunds listAndAssessRefunds(PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
-            throws UnreadPaymentException {
+    private RefundCoverage listAndAssessRefunds(PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
+            throws PaymentReadException {
         boolean complete = listRefunds();
-        List<StripeEntry> entries = listed.stream()
+        List<StripeRefund> entries = listed.stream()
                 .map(item -> Objects.requireNonNull(item.entry()))
                 .toList();
         Kind oldest = complete && !entries.isEmpty() ? kindOf(entries.getLast(), charge, true) : Kind.REFUND;
@@ -254,7 +254,7 @@ final class StripePayments {
         }
         ProviderKey key = query.key();
         if (key != null && entries.stream().anyMatch(entry -> key.value().equals(entry.providerKey()))) {
-            return Refunds.INCLUDE_THIS_ONE;
+            return RefundCoverage.CONTAINS_THIS_REFUND;
         }
         boolean mayBeThisDebt =
                 oldest == Kind.PRESUMABLY_RELEASED && mayHavePaidSameDebt(entries.getLast().amount(), query);
@@ -262,18 +262,18 @@ final class StripePayments {
         // could hide a refund that the list still lacks.
         long shown = entries.stream()
                 .filter(entry -> !hasFailed(entry))
-                .mapToLong(StripeEntry::wireAmount)
+                .mapToLong(StripeRefund::wireAmount)
                 .sum();
         // If the list is too long but the total equals our records, those explain it. That does not hold after a
         // partial capture, whose total may include the released rest.
         if (!complete && matchesOurRecords && charge.uncaptured() == 0) {
-            return Refunds.EXPLAINED;
+            return RefundCoverage.EXPLAINED;
         }
         long refunded = required(charge.number("amount_refunded"));
         isListShort = shown < refunded;
         // The sublist leaves out the released rest, which is the last entry.
         if (!complete || mayBeThisDebt || isListShort || lacksOneOfOurs(entries.subList(0, listed.size()), query)) {
-            return Refunds.UNEXPLAINED;
+            return RefundCoverage.UNEXPLAINED;
         }
         // Read the total again. A refund made after the first total could hide one of the same amount that the list
         // still lacks, but the later total includes both. This is needed even if total, list and our records agree,
@@ -285,17 +285,17 @@ final class StripePayments {
                 listDisputes();
             }
             // The later total is also unchanged if a listed refund has failed and an equal one is new. So list again.
-            return isListShort || hasListChanged(entries) ? Refunds.UNEXPLAINED : Refunds.EXPLAINED;
+            return isListShort || hasListChanged(entries) ? RefundCoverage.UNEXPLAINED : RefundCoverage.EXPLAINED;
         }
-        return Refunds.EXPLAINED;
+        return RefundCoverage.EXPLAINED;
     }
 
     /** Lists the newest refunds again. Those that are new, or have failed since {@code before}, go into {@link #listed}. */
-    private boolean hasListChanged(List<StripeEntry> before) throws UnreadPaymentException {
+    private boolean hasListChanged(List<StripeRefund> before) throws PaymentReadException {
         List<StripeBody> changed = new ArrayList<>();
         for (StripeBody item :
                 required(fetch(refundsAfter(Optional.empty()), "Refunds").items())) {
-            StripeEntry now = required(item.entry());
+            StripeRefund now = required(item.entry());
             if (before.stream().noneMatch(then -> then.id().equals(now.id()) && hasFailed(then) == hasFailed(now))) {
                 changed.add(item);
                 listed.removeIf(old -> now.id().equals(old.string("id")));
@@ -306,9 +306,9 @@ final class StripePayments {
     }
 
     /** Whether the list, even with its failed refunds, adds up to less than the refunds in our records. */
-    private static boolean lacksOneOfOurs(List<StripeEntry> entries, PaymentQuery query) {
+    private static boolean lacksOneOfOurs(List<StripeRefund> entries, PaymentQuery query) {
         long listed = 0;
-        for (StripeEntry entry : entries) {
+        for (StripeRefund entry : entries) {
             Money amount = entry.amount();
             if (amount == null || !amount.currency().equals(query.amount().currency())) {
                 return false;
@@ -329,7 +329,7 @@ final class StripePayments {
     }
 
     /** Fills {@link #listed}, newest first. Returns whether the list has ended. */
-    private boolean listRefunds() throws UnreadPaymentException {
+    private boolean listRefunds() throws PaymentReadException {
         Optional<String> last = Optional.empty();
         for (int pages = 0; pages < maxPages; pages++) {
             StripeBody page = fetch(refundsAfter(last), "Refunds");
@@ -345,7 +345,7 @@ final class StripePayments {
     }
 
     /** Like {@link #kindOf}, but reads the charge first. */
-    private Kind fetchKindOf(StripeEntry refund, boolean knownAsOldest) {
+    private Kind fetchKindOf(StripeRefund refund, boolean knownAsOldest) {
         if (isCertainlyRefund(refund) || !StripeRequest.isPaymentId(paymentId)) {
             return Kind.REFUND;
         }
@@ -360,12 +360,12 @@ final class StripePayments {
                     ? null
                     : new PaymentHint(List.of(paymentId), disputed ? new Money(0, total.currency()) : total);
             return kindOf(refund, chargeOf(payment), knownAsOldest);
-        } catch (UnreadPaymentException missing) {
+        } catch (PaymentReadException missing) {
             return missing.notSent().reason() == StopReason.PAYMENT_NOT_FOUND ? Kind.REFUND : Kind.UNANSWERED;
         }
     }
 
-    private Kind kindOf(StripeEntry refund, StripeBody charge, boolean knownAsOldest) throws UnreadPaymentException {
+    private Kind kindOf(StripeRefund refund, StripeBody charge, boolean knownAsOldest) throws PaymentReadException {
         if (isCertainlyRefund(refund) || charge.uncaptured() == 0 || refund.wireAmount() != charge.uncaptured()) {
             return Kind.REFUND;
         }
@@ -383,28 +383,28 @@ final class StripePayments {
         return reportingCategory(refund.balanceTransaction()).equals(RELEASED_REST) ? Kind.RELEASED : Kind.REFUND;
     }
 
-    private static boolean isCertainlyRefund(StripeEntry refund) {
+    private static boolean isCertainlyRefund(StripeRefund refund) {
         return refund.providerKey() != null || hasFailed(refund);
     }
 
-    private static boolean hasFailed(StripeEntry refund) {
+    private static boolean hasFailed(StripeRefund refund) {
         return refund.state() == ReportedRefund.Status.FAILED;
     }
 
-    private boolean isOldest(StripeEntry refund) throws UnreadPaymentException {
+    private boolean isOldest(StripeRefund refund) throws PaymentReadException {
         return listRefunds()
                 && !listed.isEmpty()
                 && listed.getLast().string("id").equals(refund.id());
     }
 
     /** The balance transaction's category; empty if Stripe refuses to show it, since that permission is optional. */
-    private String reportingCategory(String transaction) throws UnreadPaymentException {
+    private String reportingCategory(String transaction) throws PaymentReadException {
         if (!StripeBody.ID.matcher(transaction).matches()) {
             return "";
         }
         try {
             return fetch("/v1/balance_transactions/" + transaction, "Balance").string("reporting_category");
-        } catch (UnreadPaymentException missing) {
+        } catch (PaymentReadException missing) {
             if (missing.notSent().reason() == StopReason.UNREACHABLE) {
                 throw missing;
             }
@@ -413,10 +413,10 @@ final class StripePayments {
     }
 
     /** Refuses the charge of a payment intent: under two ids, one payment would have two owners and two balances. */
-    private StripeBody fetchPayment() throws UnreadPaymentException {
+    private StripeBody fetchPayment() throws PaymentReadException {
         StripeBody payment = fetchById();
         if (isChargeOfIntent(payment)) {
-            throw new UnreadPaymentException(new NotSent(
+            throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
                     "the charge belongs to a payment intent; register the payment under that intent's id",
                     null));
@@ -424,7 +424,7 @@ final class StripePayments {
         return payment;
     }
 
-    private StripeBody fetchById() throws UnreadPaymentException {
+    private StripeBody fetchById() throws PaymentReadException {
         StripeBody payment = StripeRequest.isCharge(paymentId)
                 ? fetch("/v1/charges/" + paymentId, "Charges")
                 : fetch("/v1/payment_intents/" + paymentId + "?expand%5B%5D=" + CHARGE, "PaymentIntents and Charges");
@@ -451,12 +451,12 @@ final class StripePayments {
     }
 
     /** {@code resources} names what a restricted API key must be allowed to read, for the error message. */
-    private StripeBody fetch(String path, String resources) throws UnreadPaymentException {
-        return StripeBody.of(UnreadPaymentException.body(get.apply(path), reply -> refusal(reply, resources)));
+    private StripeBody fetch(String path, String resources) throws PaymentReadException {
+        return StripeBody.parse(PaymentReadException.requireOkBody(get.apply(path), reply -> refusal(reply, resources)));
     }
 
     private static @Nullable NotSent refusal(Replied reply, String resources) {
-        StripeBody body = StripeBody.of(reply.body());
+        StripeBody body = StripeBody.parse(reply.body());
         int status = StripeReplies.isFromStripe(body) ? reply.status() : 0;
         if (status == 401) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);

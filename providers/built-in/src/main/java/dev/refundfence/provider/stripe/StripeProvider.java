@@ -16,11 +16,11 @@ public final class StripeProvider extends BuiltInProvider {
     private static final Pattern KEY = Pattern.compile("(sk|rk)_[A-Za-z0-9_]{3,250}");
 
     public StripeProvider() {
-        super("stripe", StripeContract.USUAL, URI.create("https://api.stripe.com"));
+        super("stripe", StripeContract.DEFAULT, URI.create("https://api.stripe.com"));
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         boolean isKey = KEY.matcher(settings.get("api-key")).matches();
         if (!isKey) {
@@ -33,12 +33,12 @@ public final class StripeProvider extends BuiltInProvider {
             errors.add("account must name the merchant account and end with the key's mode, for example"
                     + " acct_1A2b3C/live or acct_1A2b3C/test");
         }
-        SellersShare.fault(settings).ifPresent(errors::add);
+        ConnectSettings.validate(settings).ifPresent(errors::add);
         return errors;
     }
 
     @Override
-    public boolean takesLabels() {
+    public boolean supportsLabels() {
         return true;
     }
 
@@ -48,12 +48,12 @@ public final class StripeProvider extends BuiltInProvider {
     }
 
     @Override
-    public WebhookReader webhooks(ProviderSettings settings) {
+    public WebhookReader webhookReader(ProviderSettings settings) {
         return new StripeWebhooks(settings.account(), settings.webhookSecrets());
     }
 
     @Override
-    public String dashboard(ProviderSettings settings) {
+    public String dashboardUrl(ProviderSettings settings) {
         return "https://dashboard.stripe.com" + (isTest(settings) ? "/test" : "") + "/payments/{payment}";
     }
 

@@ -1,13 +1,13 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.core.Bounded;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
-import dev.refundfence.provider.Listing;
-import dev.refundfence.provider.Listing.ListedRefund;
+import dev.refundfence.provider.RefundListSearch;
+import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -18,7 +18,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.stripe.StripeBody.StripeEntry;
+import dev.refundfence.provider.stripe.StripeBody.StripeRefund;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,45 +63,45 @@ final class StripeReplies {
         this.action = action;
     }
 
-    static ProviderResult toSend(CallOrder send, HttpResult http) {
+    static ProviderResult sendResult(CallOrder send, HttpResult http) {
         return new StripeReplies(send, NextAction.SEND).read(http);
     }
 
-    static ProviderResult toLookUp(CallOrder send, HttpResult http) {
+    static ProviderResult lookUpResult(CallOrder send, HttpResult http) {
         return new StripeReplies(send, NextAction.RECONCILE).read(http);
     }
 
     /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
-    static @Nullable ProviderEvent report(String id, StripeBody object) {
-        return report(id, object, object.hint());
+    static @Nullable ProviderEvent toEvent(String id, StripeBody object) {
+        return toEvent(id, object, object.hint());
     }
 
-    /** Like {@link #report(String, StripeBody)}, with this hint in place of the refund's own. */
-    static @Nullable ProviderEvent report(String id, StripeBody object, @Nullable PaymentHint hint) {
-        StripeEntry refund = object.entry();
+    /** Like {@link #toEvent(String, StripeBody)}, with this hint in place of the refund's own. */
+    static @Nullable ProviderEvent toEvent(String id, StripeBody object, @Nullable PaymentHint hint) {
+        StripeRefund refund = object.entry();
         if (refund == null) {
             return null;
         }
         // Stripe gives the time in whole seconds, and it is not rounded up. A refund from the very second in which we
         // booked ours thus counts as the earlier one, and opens a case for operators.
-        Instant createdNoLaterThan = refund.madeAt();
+        Instant createdNoLaterThan = refund.createdAt();
         return new ProviderEvent(
                 id,
-                new ProviderEvent.About(refund.providerKey(), refund.id()),
-                refund.shown()::comparedWith,
+                new ProviderEvent.RefundRef(refund.providerKey(), refund.id()),
+                refund.toParsedRefund()::comparedWith,
                 object.reply("no_status", hint),
                 new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state(), createdNoLaterThan));
     }
 
     /** Interprets the reply to a request for any refund by its id. */
-    static ProviderResult toFind(String id, HttpResult http) {
+    static ProviderResult findResult(String id, HttpResult http) {
         if (!(http instanceof Replied reply)) {
             return new ProviderResult(new Unknown("no_reply"), null);
         }
-        StripeBody body = StripeBody.of(reply.body());
-        String code = StripeRefusals.ownCode(body);
+        StripeBody body = StripeBody.parse(reply.body());
+        String code = StripeRefusals.errorCode(body);
         return switch (reply.status()) {
-            case 200 -> ProviderResult.found(id, report(id, body));
+            case 200 -> ProviderResult.found(id, toEvent(id, body));
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
                 new ProviderResult(
@@ -114,40 +114,40 @@ final class StripeReplies {
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
     static ProviderResult fromList(CallOrder send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
-        return Listing.read(
-                send, maxRequests, fetch, body -> page(send, StripeBody.of(body)), http -> toLookUp(send, http));
+        return RefundListSearch.search(
+                send, maxRequests, fetch, body -> page(send, StripeBody.parse(body)), http -> lookUpResult(send, http));
     }
 
-    private static Listing.Page page(CallOrder send, StripeBody body) {
+    private static RefundListSearch.Page page(CallOrder send, StripeBody body) {
         List<StripeBody> items = body.items();
         if (items == null) {
-            return Listing.Page.unreadable(body.reply(LISTED));
+            return RefundListSearch.Page.unreadable(body.reply(LISTED));
         }
         List<ListedRefund> refunds = new ArrayList<>();
         for (StripeBody item : items) {
-            StripeEntry refund = item.entry();
+            StripeRefund refund = item.entry();
             Money amount = refund == null ? null : refund.amount();
             if (refund == null || amount == null) {
-                return Listing.Page.unreadable(body.reply(LISTED));
+                return RefundListSearch.Page.unreadable(body.reply(LISTED));
             }
             refunds.add(new ListedRefund(
                     refund.id(),
                     refund.providerKey(),
                     amount,
-                    refund.madeAt(),
-                    refund.shown().comparedWith(send),
+                    refund.createdAt(),
+                    refund.toParsedRefund().comparedWith(send),
                     item.reply(LISTED),
-                    report(refund.id(), item)));
+                    toEvent(refund.id(), item)));
         }
         Optional<String> lastId = refunds.isEmpty()
                 ? Optional.empty()
                 : Optional.of(refunds.getLast().id());
-        return new Listing.Page(body.reply(LISTED), refunds, body.isLastPage(), lastId);
+        return new RefundListSearch.Page(body.reply(LISTED), refunds, body.isLastPage(), lastId);
     }
 
     private ProviderResult read(HttpResult http) {
-        return ProviderResult.of(http, reply -> {
-            StripeBody body = StripeBody.of(reply.body());
+        return ProviderResult.fromHttp(http, reply -> {
+            StripeBody body = StripeBody.parse(reply.body());
             ProviderOutcome outcome = outcome(reply, body);
             PaymentHint hint = outcome instanceof Declined && StripeRefusals.saysMoneyLeft(body)
                     ? new PaymentHint(List.of(send.providerPaymentId()), null)
@@ -158,13 +158,13 @@ final class StripeReplies {
     }
 
     private ProviderOutcome outcome(Replied reply, StripeBody body) {
-        String code = StripeRefusals.ownCode(body);
+        String code = StripeRefusals.errorCode(body);
         return switch (reply.status()) {
             case 200, 201 -> {
-                StripeEntry refund = body.entry();
+                StripeRefund refund = body.entry();
                 yield refund == null
                         ? new Unknown("unreadable_answer")
-                        : refund.shown().comparedWith(send);
+                        : refund.toParsedRefund().comparedWith(send);
             }
             case 401, 403 ->
                 isFromStripe(body) ? new NotSent(StopReason.CREDENTIALS_REFUSED) : unknownOutcome(reply, code);
@@ -193,7 +193,7 @@ final class StripeReplies {
     }
 
     private static Unknown unknownOutcome(Replied reply, String code) {
-        return new Unknown("http_" + reply.status() + (code.isEmpty() ? "" : "_" + Bounded.code(code)));
+        return new Unknown("http_" + reply.status() + (code.isEmpty() ? "" : "_" + Truncate.code(code)));
     }
 
     /** Decides which Stripe errors decline a refund, and with what code. docs/providers/stripe.md lists them. */
@@ -245,20 +245,20 @@ final class StripeReplies {
 
         /** Whether a refusal says that the payment was refunded or disputed before, in whole or in part. */
         static boolean saysMoneyLeft(StripeBody body) {
-            return MONEY_LEFT_CODES.contains(ownCode(body))
+            return MONEY_LEFT_CODES.contains(errorCode(body))
                     || MONEY_LEFT_WORDS.matcher(message(body)).find();
         }
 
         /** Stripe's error code; empty if there is none. */
-        static String ownCode(StripeBody body) {
+        static String errorCode(StripeBody body) {
             String code = body.string("error", "code");
-            return Bounded.code(code.isEmpty() ? body.string("error", "message_code") : code)
+            return Truncate.code(code.isEmpty() ? body.string("error", "message_code") : code)
                     .replaceAll("[^\\w.-]", "_");
         }
 
         /** The outcome of a 400, 402 or 404 in reply to a send; empty if it is not a refusal by Stripe. */
         static Optional<ProviderOutcome> of(Replied reply, StripeBody body) {
-            String code = ownCode(body).isEmpty() ? codeFromMessage(body) : ownCode(body);
+            String code = errorCode(body).isEmpty() ? codeFromMessage(body) : errorCode(body);
             if (!REFUSING_TYPES.contains(body.string("error", "type"))
                     || UNKNOWN_OUTCOME_CODES.matcher(code).matches()
                     || message(body).contains("idempoten")) {

@@ -6,7 +6,7 @@ import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
-import dev.refundfence.provider.report.Fields;
+import dev.refundfence.provider.report.ReportCells;
 import dev.refundfence.provider.report.Report;
 import dev.refundfence.provider.report.ReportFormat;
 import java.math.BigDecimal;
@@ -51,12 +51,12 @@ public final class StripeReport extends Report {
         requireAccount(row.text("account_id"));
         // "created" is in the time zone that was chosen for the download, which the file does not name.
         String created = row.optional("created_utc") == null ? "created" : "created_utc";
-        Instant at = row.optional(created) == null ? null : Fields.time(row, created, ZoneOffset.UTC);
+        Instant at = row.optional(created) == null ? null : ReportCells.time(row, created, ZoneOffset.UTC);
         if (at != null) {
-            covers(at);
+            extendPeriod(at);
         }
         String currency = row.text("currency").toLowerCase(Locale.ROOT);
-        if (Fields.isDecimal(row.text("gross")) && Money.isCurrency(currency.toUpperCase(Locale.ROOT))) {
+        if (ReportCells.isDecimal(row.text("gross")) && Money.isCurrency(currency.toUpperCase(Locale.ROOT))) {
             BigDecimal amount = new BigDecimal(row.text("gross"));
             gross.merge(currency, amount, BigDecimal::add);
             gross.merge("", amount, BigDecimal::add);
@@ -68,8 +68,8 @@ public final class StripeReport extends Report {
             case "dispute" -> line(row, Status.CHARGEBACK, at);
             case "dispute_reversal" -> line(row, Status.CHARGEBACK_REVERSED, at);
             default -> {
-                if (givesMoneyBack(category) || row.text("source_id").matches("(re|pyr|dp|du)_.*")) {
-                    passOver(category);
+                if (namesRefundOrDispute(category) || row.text("source_id").matches("(re|pyr|dp|du)_.*")) {
+                    countSkipped(category);
                 }
                 yield null;
             }
@@ -82,33 +82,33 @@ public final class StripeReport extends Report {
         BigDecimal sum = gross.get(row.cell(csv.header().indexOf("currency")).toLowerCase(Locale.ROOT));
         if (sum != null
                 && !total.isEmpty()
-                && (!Fields.isDecimal(total) || sum.compareTo(new BigDecimal(total)) != 0)) {
+                && (!ReportCells.isDecimal(total) || sum.compareTo(new BigDecimal(total)) != 0)) {
             throw new IllegalArgumentException(
-                    "the total of gross is " + Fields.quoted(total) + ", and the rows above add up to "
+                    "the total of gross is " + ReportCells.quoted(total) + ", and the rows above add up to "
                             + sum.toPlainString() + ": rows are missing or were changed. Download it again");
         }
     }
 
     private @Nullable SettlementLine line(CsvRow row, Status status, @Nullable Instant at) {
-        boolean ofDispute = status.isOfDispute();
+        boolean ofDispute = status.isDispute();
         // An inquiry, or a dispute's fee by itself, moves none of the customer's money.
         if (ofDispute && row.text("gross").matches("-?0+(\\.0+)?")) {
-            passOver("dispute of no amount");
+            countSkipped("dispute of no amount");
             return null;
         }
-        Money settled = Fields.decimal(row, "gross", "currency");
+        Money settled = ReportCells.decimal(row, "gross", "currency");
         if (row.text("gross").startsWith("-") != (status == Status.SUCCEEDED || status == Status.CHARGEBACK)) {
-            throw Fields.wrong(
+            throw ReportCells.invalid(
                     row,
                     "gross",
                     ofDispute
                             ? "negative for a dispute and positive for a dispute_reversal"
                             : "negative for a refund and positive for a refund_failure");
         }
-        String id = Fields.id(row, "source_id");
+        String id = ReportCells.id(row, "source_id");
         // A dispute under a refund's id, or the reverse, would count as a second payout that Stripe never corrects.
         if (ofDispute == (id.startsWith("re_") || id.startsWith("pyr_"))) {
-            throw Fields.wrong(
+            throw ReportCells.invalid(
                     row,
                     "source_id",
                     ofDispute ? "a dispute's id, not a refund's" : "a refund's id, which begins with re_ or pyr_");
@@ -119,12 +119,12 @@ public final class StripeReport extends Report {
         boolean onlySettled = row.optional("customer_facing_amount") == null;
         return new SettlementLine(
                 row.number(),
-                ofDispute ? null : Fields.key(row, KEY),
+                ofDispute ? null : ReportCells.providerKey(row, KEY),
                 id,
-                onlySettled ? settled : Fields.decimal(row, "customer_facing_amount", "customer_facing_currency"),
+                onlySettled ? settled : ReportCells.decimal(row, "customer_facing_amount", "customer_facing_currency"),
                 status,
-                namesNoPayment ? List.of() : Fields.ids(row, "payment_intent_id", "charge_id"),
-                String.join("", Fields.ids(row, "balance_transaction_id")),
+                namesNoPayment ? List.of() : ReportCells.ids(row, "payment_intent_id", "charge_id"),
+                String.join("", ReportCells.ids(row, "balance_transaction_id")),
                 onlySettled,
                 at);
     }

@@ -85,7 +85,7 @@ final class StripeWebhooks implements WebhookReader {
     private boolean hasOurSignature(String header, String signedText) {
         // Not Hmac.matches, which computes the HMAC again for each signature: a forged header can hold thousands.
         List<byte[]> expected = secrets.stream()
-                .map(secret -> Hmac.of(secret, signedText.getBytes(StandardCharsets.UTF_8)))
+                .map(secret -> Hmac.sign(secret, signedText.getBytes(StandardCharsets.UTF_8)))
                 .map(signature -> ("v1=" + HexFormat.of().formatHex(signature)).getBytes(StandardCharsets.UTF_8))
                 .toList();
         return Stream.of(header.split(",", -1))
@@ -98,20 +98,20 @@ final class StripeWebhooks implements WebhookReader {
         private StripeEvents() {}
 
         static WebhookMessage read(String account, String text) {
-            StripeBody event = StripeBody.of(text);
+            StripeBody event = StripeBody.parse(text);
             if (isOfAnotherAccount(event, account)) {
                 return new WebhookMessage.Ignored();
             }
             String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
             String type = event.string("type").replaceFirst("^v1\\.", "");
-            StripeBody object = event.ofEvent();
+            StripeBody object = event.eventObject();
             var unreadable = new Authentic(ProviderEvent.unreadable(id, text));
             if (type.startsWith("charge.dispute.")) {
                 return object.isInquiry() ? new WebhookMessage.Ignored() : disputeMessage(event, unreadable);
             }
             boolean aboutRefund = type.isEmpty() || type.startsWith("refund.") || type.startsWith("charge.refund");
             PaymentHint hint = object.hint();
-            ProviderEvent refund = StripeReplies.report(id, object.refund(), hint);
+            ProviderEvent refund = StripeReplies.toEvent(id, object.refund(), hint);
             if (refund != null && aboutRefund) {
                 return new Authentic(refund);
             }
@@ -130,8 +130,8 @@ final class StripeWebhooks implements WebhookReader {
         }
 
         private static WebhookMessage disputeMessage(StripeBody event, WebhookMessage unreadable) {
-            StripeBody object = event.ofEvent();
-            Dispute dispute = object.dispute(event.madeAt());
+            StripeBody object = event.eventObject();
+            Dispute dispute = object.dispute(event.createdAt());
             if (dispute != null) {
                 return new WebhookMessage.Disputed(dispute);
             }

@@ -10,8 +10,8 @@ import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderSettings;
-import dev.refundfence.provider.Sending;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
@@ -36,7 +36,7 @@ final class TapPayGateway extends HttpGateway {
     }
 
     @Override
-    public boolean takes(String currency) {
+    public boolean supportsCurrency(String currency) {
         return currency.equals(WholeDollars.TWD);
     }
 
@@ -45,23 +45,23 @@ final class TapPayGateway extends HttpGateway {
     public String render(CallOrder send) {
         requirePaymentId(send.providerPaymentId());
         return "{\"rec_trade_id\":%s,\"amount\":%s}"
-                .formatted(Json.quoted(send.providerPaymentId()), WholeDollars.of(send.amount()));
+                .formatted(Json.quoted(send.providerPaymentId()), WholeDollars.toDollars(send.amount()));
     }
 
     @Override
     public ProviderResult send(CallOrder send) {
-        return send(send, Sending.now());
+        return send(send, SendContext.now());
     }
 
     @Override
-    public ProviderResult send(CallOrder send, Sending sending) {
+    public ProviderResult send(CallOrder send, SendContext sending) {
         String stored = storedRequest(send);
-        String body = prependField("bank_refund_id", bankRefundId(send.providerKey(), sending.refusedBefore()), stored);
-        return ProviderResult.of(post("/tpc/transaction/refund", body), reply -> TapPayReplies.toSend(send, reply));
+        String body = prependField("bank_refund_id", bankRefundId(send.providerKey(), sending.earlierRefusals()), stored);
+        return ProviderResult.fromHttp(post("/tpc/transaction/refund", body), reply -> TapPayReplies.sendResult(send, reply));
     }
 
     @Override
-    public FoundPayment findPayment(String id) throws UnreadPaymentException {
+    public FoundPayment findPayment(String id) throws PaymentReadException {
         return new FoundPayment(id, read(id).captured());
     }
 
@@ -69,15 +69,15 @@ final class TapPayGateway extends HttpGateway {
     public PaymentResult readPayment(PaymentQuery query) {
         try {
             return new PaymentResult(read(query.providerPaymentId()));
-        } catch (UnreadPaymentException unread) {
+        } catch (PaymentReadException unread) {
             return new PaymentResult(new PaymentRead.NoAnswer(unread.notSent()));
         }
     }
 
-    private PaymentRead.Shown read(String id) throws UnreadPaymentException {
+    private PaymentRead.Described read(String id) throws PaymentReadException {
         requirePaymentId(id);
         HttpResult result = post("/tpc/transaction/query", "{\"filters\":{\"rec_trade_id\":" + Json.quoted(id) + "}}");
-        Json body = Json.of(UnreadPaymentException.body(result, error -> null));
+        Json body = Json.parse(PaymentReadException.requireOkBody(result, error -> null));
         return TapPayPayment.read(id, settings.get(TapPayProvider.MERCHANT_ID), body);
     }
 
@@ -89,7 +89,7 @@ final class TapPayGateway extends HttpGateway {
         if (refusedBefore == 0) {
             return key.value();
         }
-        byte[] derived = Hmac.of(
+        byte[] derived = Hmac.sign(
                 key.value().getBytes(UTF_8), Integer.toString(refusedBefore).getBytes(UTF_8));
         return HexFormat.of().formatHex(derived).substring(0, TapPayProvider.KEY_LENGTH);
     }

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.tappay;
 
-import static dev.refundfence.provider.UnreadPaymentException.require;
-import static dev.refundfence.provider.UnreadPaymentException.required;
+import static dev.refundfence.provider.PaymentReadException.require;
+import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
@@ -10,7 +10,7 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.List;
 import java.util.Map;
@@ -20,16 +20,16 @@ final class TapPayPayment {
 
     private TapPayPayment() {}
 
-    static PaymentRead.Shown read(String id, String merchant, Json body) throws UnreadPaymentException {
+    static PaymentRead.Described read(String id, String merchant, Json body) throws PaymentReadException {
         Json trade = trade(id, merchant, body);
         Money paid = amount(trade, "original_amount");
         long refunded = amount(trade, "refunded_amount").minor();
         long left = amount(trade, "amount").minor();
         if (refunded + left != paid.minor()) {
-            throw UnreadPaymentException.totalsDisagree("TapPay shows %s as refunded and %s as left of %s"
+            throw PaymentReadException.totalsDisagree("TapPay shows %s as refunded and %s as left of %s"
                     .formatted(new Money(refunded, WholeDollars.TWD), new Money(left, WholeDollars.TWD), paid));
         }
-        String evidence = trade.keeping(
+        String evidence = trade.extract(
                 "rec_trade_id",
                 "record_status",
                 "is_captured",
@@ -37,25 +37,25 @@ final class TapPayPayment {
                 "original_amount",
                 "refunded_amount",
                 "amount");
-        return new PaymentRead.Shown(
+        return new PaymentRead.Described(
                 paid, new RefundedTotal(capture(trade, refunded, left), refunded, false, Map.of(), evidence));
     }
 
-    private static Json trade(String id, String merchant, Json body) throws UnreadPaymentException {
+    private static Json trade(String id, String merchant, Json body) throws PaymentReadException {
         String code = TapPayReplies.code(body);
         // Status 2 is a success too: it marks the last page of a list.
         if (!code.equals("0") && !code.equals("2")) {
-            throw new UnreadPaymentException(TapPayReplies.toRead(code));
+            throw new PaymentReadException(TapPayReplies.readFailure(code));
         }
         List<Json> found = required(body.items("trade_records"));
         if (found.isEmpty()) {
-            throw new UnreadPaymentException(TapPayReplies.NOT_FOUND);
+            throw new PaymentReadException(TapPayReplies.NOT_FOUND);
         }
         Json trade = found.getFirst();
         require(found.size() == 1 && trade.string("rec_trade_id").equals(id));
         // One partner key reaches the payments of all the partner's merchants.
         if (trade.has("merchant_id") && !trade.scalar("merchant_id").equals(merchant)) {
-            throw new UnreadPaymentException(new NotSent(
+            throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
                     "TapPay shows the payment under another merchant-id than this account's",
                     null));
@@ -63,17 +63,17 @@ final class TapPayPayment {
         String currency = trade.string("currency");
         require(Money.isCurrency(currency));
         if (!currency.equals(WholeDollars.TWD)) {
-            throw new UnreadPaymentException(
+            throw new PaymentReadException(
                     new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS, "TapPay took the payment in " + currency, null));
         }
         return trade;
     }
 
-    private static Money amount(Json trade, String field) throws UnreadPaymentException {
+    private static Money amount(Json trade, String field) throws PaymentReadException {
         return required(WholeDollars.parse(trade.scalar(field)));
     }
 
-    private static Capture capture(Json trade, long refunded, long left) throws UnreadPaymentException {
+    private static Capture capture(Json trade, long refunded, long left) throws PaymentReadException {
         return switch (trade.scalar("record_status")) {
             case "0" -> Capture.AWAITED;
             case "1", "2" ->

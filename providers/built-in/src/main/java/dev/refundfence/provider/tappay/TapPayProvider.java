@@ -5,10 +5,10 @@ import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.Way;
-import dev.refundfence.provider.ProviderContract.Wire;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WholeDollars;
@@ -31,28 +31,28 @@ public final class TapPayProvider extends BuiltInProvider {
     // say what became of the first request.
     private static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, KEY_LENGTH, Duration.ZERO, Resend.NO_PROMISE),
-            new LookupPromise(List.of(Way.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
+            new LookupPromise(List.of(LookupWay.DIFFERENCE), Duration.ofMinutes(1), 3, Duration.ofHours(1), 1),
             new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(1), Duration.ofMinutes(10)),
                     Duration.ofDays(14),
                     Duration.ofDays(1)),
-            new Wire(Duration.ofSeconds(3), Duration.ofSeconds(30), 2),
-            new Terms(false, true, WholeDollars.EXPONENTS, true));
+            new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(30), 2),
+            new Capabilities(false, true, WholeDollars.EXPONENTS, true));
 
     public TapPayProvider() {
         super("tappay", CONTRACT, URI.create("https://prod.tappaysdk.com"));
     }
 
     @Override
-    public List<String> faults(ProviderSettings settings) {
+    public List<String> validate(ProviderSettings settings) {
         List<String> errors = new ArrayList<>();
         String merchant = settings.get(MERCHANT_ID);
         // The length limit catches a partner key in this setting, a secret that would be stored with every payment.
         if (!merchant.matches("[!-~]{1,50}")) {
             errors.add("merchant-id must be the Merchant ID that took the payments, from TapPay's portal");
         } else {
-            settings.accountFault(MERCHANT_ID, SANDBOX).ifPresent(errors::add);
+            settings.validateAccount(MERCHANT_ID, SANDBOX).ifPresent(errors::add);
         }
         if (!settings.get(PARTNER_KEY).matches("[A-Za-z0-9_-]{1,255}")) {
             errors.add("partner-key must be the Partner Key from TapPay's portal, partner_…");
@@ -67,6 +67,6 @@ public final class TapPayProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return settings.isTestAt(SANDBOX);
+        return settings.isTestMode(SANDBOX);
     }
 }

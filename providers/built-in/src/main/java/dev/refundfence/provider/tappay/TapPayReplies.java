@@ -37,10 +37,10 @@ final class TapPayReplies {
         return CODE.matcher(code).matches() ? code : "";
     }
 
-    static ProviderResult toSend(CallOrder send, Replied reply) {
-        Json body = Json.of(reply.body());
+    static ProviderResult sendResult(CallOrder send, Replied reply) {
+        Json body = Json.parse(reply.body());
         String evidence =
-                body.keeping("status", "refund_id", "refund_amount", "currency", "is_captured", "bank_result_code");
+                body.extract("status", "refund_id", "refund_amount", "currency", "is_captured", "bank_result_code");
         String code = code(body);
         if (reply.status() != 200 || code.isEmpty()) {
             String status = "http_" + reply.status();
@@ -55,7 +55,7 @@ final class TapPayReplies {
     }
 
     /** Why a read that has failed with this code shows no payment. */
-    static NotSent toRead(String code) {
+    static NotSent readFailure(String code) {
         ProviderOutcome meaning = refusal(code);
         if (meaning instanceof Declined declined && declined.reviewReason() == null) {
             return NOT_FOUND;

@@ -17,7 +17,7 @@ class AdyenSettingsTest {
 
     @Test
     void the_webhooks_key_and_its_password_are_both_required() {
-        assertThat(adyen.faults(settings("https://checkout-test.adyen.com", "test")))
+        assertThat(adyen.validate(settings("https://checkout-test.adyen.com", "test")))
                 .extracting(fault -> fault.substring(0, fault.indexOf(' ')))
                 .containsExactly("webhook-secrets", "webhook-user");
     }

@@ -68,7 +68,7 @@ class AdyenSuiteTest extends ProviderSuite {
                                 fields[4],
                                 fields[5],
                                 reported == RefundCase.IN_A_NEW_STATE ? "en_route" : "received",
-                                PRIVATE));
+                                PERSONAL_DATA));
     }
 
     @Override
@@ -88,7 +88,7 @@ class AdyenSuiteTest extends ProviderSuite {
 
     @Override
     protected String event(RefundCase reported) {
-        return adyen.event(fields(reported)).replace("\"reason\":\"\"", "\"reason\":\"" + PRIVATE + "\"");
+        return adyen.event(fields(reported)).replace("\"reason\":\"\"", "\"reason\":\"" + PERSONAL_DATA + "\"");
     }
 
     @Override

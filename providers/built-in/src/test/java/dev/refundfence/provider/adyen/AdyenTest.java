@@ -60,7 +60,7 @@ class AdyenTest {
 
             assertThat(account.gateway().send(order).outcome()).isInstanceOf(Pending.class);
             assertThat(adyen.moved(payment)).containsExactly(1_200L);
-            assertThat(event(adyen.events().getLast()).meaning().apply(order)).isInstanceOf(Succeeded.class);
+            assertThat(event(adyen.events().getLast()).outcomeFor().apply(order)).isInstanceOf(Succeeded.class);
         }
     }
 
@@ -73,7 +73,7 @@ class AdyenTest {
     @Test
     void nothing_is_rounded() {
         assertThatThrownBy(() -> AdyenAmounts.toWire(new Money(1_250, "IDR"))).hasMessageContaining("12.50 IDR");
-        assertThat(AdyenAmounts.fromWire(Json.of("{\"amount\":{\"value\":1250,\"currency\":\"ISK\"}}")))
+        assertThat(AdyenAmounts.fromWire(Json.parse("{\"amount\":{\"value\":1250,\"currency\":\"ISK\"}}")))
                 .isNull();
     }
 
@@ -126,7 +126,7 @@ class AdyenTest {
 
         ProviderEvent event = event(body.replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
 
-        assertThat(event.meaning().apply(order)).isEqualTo(new ProviderOutcome.Failed("R1", code, review));
+        assertThat(event.outcomeFor().apply(order)).isEqualTo(new ProviderOutcome.Failed("R1", code, review));
         assertThat(event.reply().reason()).isEqualTo(reason);
         assertThat(event.reply().hint() != null).isEqualTo(saysMoneyLeft);
     }
@@ -204,7 +204,7 @@ class AdyenTest {
         assertThat(event(item("order-1", "REFUNDED_REVERSED", "true")).reply().hint())
                 .isNotNull();
         assertThat(event(item(larger.providerKey().value(), "REFUNDED_REVERSED", "true"))
-                        .meaning()
+                        .outcomeFor()
                         .apply(larger))
                 .isEqualTo(new ProviderOutcome.Unknown("reversal_differs"));
     }
@@ -215,7 +215,7 @@ class AdyenTest {
         var booked = new CallOrder(sent.key(), "adyen", sent.providerKey(), PAYMENT, TEN, "OURS", null, null);
 
         assertThat(event(item(sent.providerKey().value(), "REFUNDED_REVERSED", "true"))
-                        .meaning()
+                        .outcomeFor()
                         .apply(booked))
                 .isEqualTo(new Failed("OURS", "refunded_reversed"));
     }
@@ -278,6 +278,6 @@ class AdyenTest {
     }
 
     private static List<WebhookMessage> hear(String body) {
-        return account.hear(adyen.signed(body).headers(), body);
+        return account.readWebhook(adyen.signed(body).headers(), body);
     }
 }

@@ -50,7 +50,7 @@ class EcPayOrderTest {
     @Test
     void the_paid_order_from_staging_confirms_its_numbers_and_nothing_of_it_is_kept() throws IOException {
         assertThat(read(PAYMENT, PAID + PAID_MAC))
-                .isInstanceOf(PaymentRead.Shown.class)
+                .isInstanceOf(PaymentRead.Described.class)
                 .asString()
                 .doesNotContain(ITEM, "2222", "431195");
     }
@@ -111,7 +111,7 @@ class EcPayOrderTest {
                 signed(PAID.replace("CustomField2=", "CustomField2=a & b=c&TradeNo=1")),
                 PAID + PAID_MAC + "\r\n",
                 PAID.replace("&gwsr=13401070", PAID_MAC) + "&gwsr=13401070")) {
-            assertThat(read(PAYMENT, body)).as(body).isInstanceOf(PaymentRead.Shown.class);
+            assertThat(read(PAYMENT, body)).as(body).isInstanceOf(PaymentRead.Described.class);
         }
     }
 
@@ -128,7 +128,7 @@ class EcPayOrderTest {
     void an_item_name_neither_forges_a_number_nor_blocks_a_refund(String item) throws IOException {
         String order = PAID.replace(ITEM, item);
 
-        assertThat(read(PAYMENT, signed(order))).isInstanceOf(PaymentRead.Shown.class);
+        assertThat(read(PAYMENT, signed(order))).isInstanceOf(PaymentRead.Described.class);
         assertNotFound(read(OTHER_GWSR, signed(order)), "another gwsr");
         assertNotFound(read(OTHER_TRADE_NO, signed(order)), "payment's TradeNo");
         assertIsLeftToOperators(read(OTHER_GWSR, signed(order.replace("&gwsr=13401070", ""))));
@@ -161,7 +161,7 @@ class EcPayOrderTest {
     }
 
     private static void assertIsLeftToOperators(PaymentRead read) {
-        assertThat(((PaymentRead.Shown) read).unsupported()).contains("gwsr", "dashboard");
+        assertThat(((PaymentRead.Described) read).unsupportedReason()).contains("gwsr", "dashboard");
     }
 
     private static void assertNotFound(PaymentRead read, String named) {

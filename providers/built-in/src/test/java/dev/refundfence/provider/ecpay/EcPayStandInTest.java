@@ -34,19 +34,19 @@ class EcPayStandInTest {
         try (var ecPay = new StandInEcPay()) {
             var account = new TestAccount(new EcPayProvider(), ecPay.address(), ecPay.settings());
             String id = ecPay.paymentId(1);
-            ecPay.takeTime(Duration.ofHours(1), Duration.ZERO);
+            ecPay.setDelays(Duration.ofHours(1), Duration.ZERO);
             ecPay.authorise(id, 150_000);
-            assertThat(new EcPayProvider().faults(account.settings())).isEmpty();
+            assertThat(new EcPayProvider().validate(account.settings())).isEmpty();
             assertThat(total(account.read(id, twd(150_000))).capture()).isEqualTo(Capture.AWAITED);
             assertThat(refund(account, id, 50_000)).isInstanceOf(Declined.class);
 
             ecPay.capture(id, 150_000, "TWD");
             assertThat(refund(account, id, 50_000)).isInstanceOf(Pending.class);
-            ecPay.refundByHand(id, 20_000);
+            ecPay.refundInDashboard(id, 20_000);
             assertThat(refund(account, id, 80_100)).isInstanceOf(Declined.class);
             assertThat(total(account.read(id, twd(150_000))).pending()).isTrue();
 
-            ecPay.passTime(Duration.ofHours(1));
+            ecPay.advanceClock(Duration.ofHours(1));
             assertThat(total(account.read(id, twd(150_000))))
                     .extracting(RefundedTotal::capture, RefundedTotal::minor, RefundedTotal::pending)
                     .containsExactly(Capture.DONE, 70_000L, false);
@@ -61,7 +61,7 @@ class EcPayStandInTest {
             String id = ecPay.paymentId(1);
             assertThat(unread(account.read(id, twd(100))).reason()).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
 
-            ecPay.commit(StandIn.Breach.REFUSES_CREDENTIALS);
+            ecPay.violate(StandIn.ContractViolation.REFUSES_CREDENTIALS);
             assertThat(unread(account.read(id, twd(100))).reason()).isEqualTo(StopReason.CREDENTIALS_REFUSED);
 
             ecPay.lockOut(Duration.ofMinutes(30));

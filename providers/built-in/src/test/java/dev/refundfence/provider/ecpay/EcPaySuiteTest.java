@@ -39,7 +39,7 @@ class EcPaySuiteTest extends ProviderSuite {
     protected Map<String, Reaction> sideReplies() {
         return Map.of(
                 "POST /Cashier/QueryTradeInfo/V5 ",
-                EcPayTest.order(paymentId(), PRIVATE, "hashKeyOfASuite1", "hashIvOfTheSuite"));
+                EcPayTest.order(paymentId(), PERSONAL_DATA, "hashKeyOfASuite1", "hashIvOfTheSuite"));
     }
 
     @Override
@@ -71,13 +71,13 @@ class EcPaySuiteTest extends ProviderSuite {
     protected Reaction whollyRefunded() {
         return answering(200, """
             {"RtnMsg":"","RtnValue":{"TradeID":14788440,"amount":1500,"clsamt":0,"authtime":"%s","status":"已關帳",\
-            "close_data":[{"status":"已關帳","amount":1500},{"status":"已關帳","amount":-1500}]}}""".formatted(PRIVATE));
+            "close_data":[{"status":"已關帳","amount":1500},{"status":"已關帳","amount":-1500}]}}""".formatted(PERSONAL_DATA));
     }
 
     private static Reaction form(String order, String code) {
         return answering(
                 200,
                 "MerchantID=3002607&MerchantTradeNo=%s&TradeNo=2611250000000001&RtnCode=%s&RtnMsg=%s"
-                        .formatted(order, code, PRIVATE));
+                        .formatted(order, code, PERSONAL_DATA));
     }
 }

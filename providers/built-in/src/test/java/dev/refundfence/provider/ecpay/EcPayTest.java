@@ -142,7 +142,7 @@ class EcPayTest {
 
     @Test
     void the_reply_from_staging_is_read_in_minor_units() throws IOException {
-        var shown = (PaymentRead.Shown) read(200, STAGING_REPLY);
+        var shown = (PaymentRead.Described) read(200, STAGING_REPLY);
 
         assertThat(shown.captured()).isEqualTo(twd(100_000));
         assertThat(shown.total()).isEqualTo(new RefundedTotal(Capture.AWAITED, 60_000, true, Map.of(), """
@@ -174,7 +174,7 @@ class EcPayTest {
 
     @Test
     void a_payment_that_was_captured_in_part_shows_that_part() throws IOException {
-        assertThat(((PaymentRead.Shown) read(200, payment("已關帳", "已關帳 700"))).captured())
+        assertThat(((PaymentRead.Described) read(200, payment("已關帳", "已關帳 700"))).captured())
                 .isEqualTo(twd(70_000));
     }
 
@@ -239,8 +239,8 @@ class EcPayTest {
     void what_ecpay_cannot_take_is_refused_before_any_request() {
         var account = new TestAccount(new EcPayProvider(), URI.create("http://127.0.0.1:9"), SETTINGS);
 
-        assertThat(account.gateway().takes("TWD")).isTrue();
-        assertThat(account.gateway().takes("USD")).isFalse();
+        assertThat(account.gateway().supportsCurrency("TWD")).isTrue();
+        assertThat(account.gateway().supportsCurrency("USD")).isFalse();
         assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, twd(150_050)));
         assertThatIllegalArgumentException().isThrownBy(() -> account.read(account.order(PAYMENT, twd(100))));
         for (String id : List.of("A1/2301011234567890", "A1/2/03", "A&Action=N/2/3")) {
@@ -262,7 +262,7 @@ class EcPayTest {
         var type = new EcPayProvider();
         var settings = new ProviderSettings(URI.create(address), account, type.contract(), List.of(), SETTINGS);
 
-        assertThat(type.faults(settings)).hasSize(agrees ? 0 : 1).allMatch(fault -> fault.startsWith("account "));
+        assertThat(type.validate(settings)).hasSize(agrees ? 0 : 1).allMatch(fault -> fault.startsWith("account "));
     }
 
     /** {@code rows}: such as {@code 已關帳 1000;要關帳 -300}, or null. */
@@ -299,7 +299,7 @@ class EcPayTest {
     }
 
     static RefundedTotal total(PaymentRead read) {
-        return ((PaymentRead.Shown) read).total();
+        return ((PaymentRead.Described) read).total();
     }
 
     static NotSent unread(PaymentRead read) {

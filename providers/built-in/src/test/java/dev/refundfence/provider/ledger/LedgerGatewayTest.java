@@ -7,7 +7,7 @@ import static dev.refundfence.provider.ledger.LedgerOrders.order;
 import static dev.refundfence.provider.ledger.LedgerOrders.problem;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
-import static dev.refundfence.provider.testkit.RawServer.silence;
+import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +18,7 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
@@ -50,8 +50,8 @@ class LedgerGatewayTest {
     private static ProviderGateway gateway(URI address) {
         return LedgerOrders.gateway(
                 address,
-                LedgerContract.USUAL.with(
-                        new ProviderContract.Wire(Duration.ofSeconds(20), Duration.ofMillis(500), 1)));
+                LedgerContract.DEFAULT.with(
+                        new ProviderContract.HttpLimits(Duration.ofSeconds(20), Duration.ofMillis(500), 1)));
     }
 
     private static ProviderOutcome sent(Reaction reaction) throws IOException {
@@ -105,7 +105,7 @@ class LedgerGatewayTest {
     void a_look_up_asks_for_the_entry_under_our_key() throws IOException {
         try (RawServer server = new RawServer(answering(200, entry("OK", 1500)))) {
             ProviderOutcome outcome = gateway(URI.create(server.address() + "/"))
-                    .lookUp(order(REQUEST), Way.MERCHANT_REFERENCE)
+                    .lookUp(order(REQUEST), LookupWay.MERCHANT_REFERENCE)
                     .outcome();
 
             assertThat(outcome).isEqualTo(new Succeeded(PROVIDER_KEY.value()));
@@ -121,7 +121,7 @@ class LedgerGatewayTest {
     void a_look_up_that_finds_nothing_says_so() throws IOException {
         try (RawServer server = new RawServer(answering(404, problem(404, "not_found")))) {
             assertThat(gateway(server.address())
-                            .lookUp(order(REQUEST), Way.MERCHANT_REFERENCE)
+                            .lookUp(order(REQUEST), LookupWay.MERCHANT_REFERENCE)
                             .outcome())
                     .isInstanceOf(NotFound.class);
         }
@@ -129,7 +129,7 @@ class LedgerGatewayTest {
 
     @Test
     void a_reply_that_was_cut_is_unknown_and_leaves_no_evidence() throws IOException {
-        try (RawServer server = new RawServer(silence())) {
+        try (RawServer server = new RawServer(closingWithoutReply())) {
             var reply = gateway(server.address()).send(order(REQUEST));
 
             assertThat(reply.outcome()).isEqualTo(new Unknown("connection_lost"));
@@ -139,9 +139,9 @@ class LedgerGatewayTest {
 
     @Test
     void a_look_up_that_was_cut_is_not_repeated() throws IOException {
-        RawServer server = new RawServer(silence());
+        RawServer server = new RawServer(closingWithoutReply());
         ProviderOutcome outcome = gateway(server.address())
-                .lookUp(order(REQUEST), Way.MERCHANT_REFERENCE)
+                .lookUp(order(REQUEST), LookupWay.MERCHANT_REFERENCE)
                 .outcome();
         server.close();
 
@@ -172,20 +172,20 @@ class LedgerGatewayTest {
     void a_ledger_that_is_not_there_got_nothing() {
         assertThat(gateway(UNREACHABLE).send(order(REQUEST)).outcome()).isEqualTo(new NotSent("connect_refused"));
         assertThat(gateway(UNREACHABLE)
-                        .lookUp(order(REQUEST), Way.MERCHANT_REFERENCE)
+                        .lookUp(order(REQUEST), LookupWay.MERCHANT_REFERENCE)
                         .outcome())
                 .isEqualTo(new NotSent("connect_refused"));
     }
 
     @Test
     void the_contract_allows_a_resend_and_takes_one_not_found_for_what_it_is() {
-        ProviderContract contract = LedgerContract.USUAL;
+        ProviderContract contract = LedgerContract.DEFAULT;
 
         assertThat(contract.key().resend()).isEqualTo(Resend.REPLAYS_EVERY_ANSWER);
         assertThat(contract.resendWindow()).isGreaterThan(Duration.ofDays(3000));
         assertThat(contract.lookup().ways())
                 .as("outflows without our key are found by their id")
-                .contains(Way.PROVIDER_ID);
+                .contains(LookupWay.PROVIDER_ID);
         assertThat(contract.lookup().notFoundTimes()).isEqualTo(1);
         assertThat(contract.lookup().visibilityDelay()).isZero();
         assertThat(contract.exchangeTimeout(contract.lookup().maxRequests())).isEqualTo(Duration.ofSeconds(6));
@@ -203,7 +203,7 @@ class LedgerGatewayTest {
 
     @Test
     void a_nameless_account_is_refused() {
-        assertThatThrownBy(() -> new ProviderSettings(UNREACHABLE, " ", LedgerContract.USUAL, List.of(), Map.of()))
+        assertThatThrownBy(() -> new ProviderSettings(UNREACHABLE, " ", LedgerContract.DEFAULT, List.of(), Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("account");
     }
@@ -249,10 +249,10 @@ class LedgerGatewayTest {
                 RawServer.answering(200, "{\"items\":[" + LedgerOrders.entry("OK", 1500) + "]}"))) {
             var query = new PaymentQuery("ledger", "any", "wallet-1/debit-1", new Money(100, "TWD"), null, null);
 
-            var shown = (PaymentRead.Shown)
+            var shown = (PaymentRead.Described)
                     gateway(server.address()).readPayment(query).read();
 
-            assertThat(shown.captured().minor() + " " + shown.refunds()).isEqualTo(expected);
+            assertThat(shown.captured().minor() + " " + shown.coverage()).isEqualTo(expected);
         }
     }
 }

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
@@ -90,12 +90,12 @@ class LedgerListingTest {
 
     private static Asked lookUp(Reaction... reactions) throws IOException {
         try (RawServer server = new RawServer(reactions)) {
-            var patient = new ProviderContract.Wire(Duration.ofSeconds(20), Duration.ofSeconds(20), 1);
+            var patient = new ProviderContract.HttpLimits(Duration.ofSeconds(20), Duration.ofSeconds(20), 1);
             LookupPromise byList =
-                    new LookupPromise(List.of(Way.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, REQUESTS);
+                    new LookupPromise(List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, REQUESTS);
             ProviderResult reply = LedgerOrders.gateway(
-                            server.address(), LedgerContract.USUAL.with(patient).with(byList))
-                    .lookUp(order(REQUEST), Way.LIST_BY_PAYMENT);
+                            server.address(), LedgerContract.DEFAULT.with(patient).with(byList))
+                    .lookUp(order(REQUEST), LookupWay.LIST_BY_PAYMENT);
             return new Asked(reply, server.requests());
         }
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class LedgerOrders {
 
     static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
-    static final ProviderKey PROVIDER_KEY = ProviderKey.of(KEY, ProviderKey.MAX_LENGTH);
+    static final ProviderKey PROVIDER_KEY = ProviderKey.derive(KEY, ProviderKey.MAX_LENGTH);
     static final String REQUEST =
             "{\"ref_tx\":\"debit-1\",\"account_id\":\"wallet-1\",\"amount_minor\":1500,\"currency\":\"TWD\"}";
 

@@ -35,11 +35,11 @@ class LedgerRepliesTest {
     private static final String ID = PROVIDER_KEY.value();
 
     private static ProviderOutcome sent(int status, String body) {
-        return LedgerReplies.toSend(order(null), answered(status, body)).outcome();
+        return LedgerReplies.sendResult(order(null), answered(status, body)).outcome();
     }
 
     private static ProviderOutcome lookedUp(int status, String body) {
-        return LedgerReplies.toLookUp(order(null), answered(status, body)).outcome();
+        return LedgerReplies.lookUpResult(order(null), answered(status, body)).outcome();
     }
 
     private static HttpResult answered(int status, String body) {
@@ -61,7 +61,7 @@ class LedgerRepliesTest {
 
     @Test
     void the_id_of_a_debit_is_not_found_as_a_refund() {
-        var result = LedgerReplies.toFind(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
+        var result = LedgerReplies.findResult(ID, answered(200, entry("OK", 0).replace("REFUND", "DEBIT")));
 
         assertThat(result.outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
     }
@@ -73,14 +73,14 @@ class LedgerRepliesTest {
 
         assertThat(LedgerReplies.report("evt", LedgerBody.ofEvent(event))
                         .refund()
-                        .madeBy())
+                        .createdNoLaterThan())
                 .isEqualTo("2026-11-30T12:00:00.123456Z");
     }
 
     @ParameterizedTest
     @CsvSource({"NOTHING_TO_REFUND, true", "EXCEEDS_REFUNDABLE, true", "ALREADY_SETTLED, false"})
     void a_refusal_for_too_little_left_is_a_hint_about_the_payment(String status, boolean isHint) {
-        var result = LedgerReplies.toSend(order(null), answered(200, entry(status, 0)));
+        var result = LedgerReplies.sendResult(order(null), answered(200, entry(status, 0)));
 
         assertThat(result.reply().hint() != null).isEqualTo(isHint);
     }
@@ -224,9 +224,9 @@ class LedgerRepliesTest {
     void too_many_requests_were_not_sent_and_say_when_to_come_again() {
         HttpResult answer = new Replied(429, Map.of("retry-after", "7"), problem(429, "rate_limited"));
 
-        assertThat(LedgerReplies.toSend(order(null), answer).outcome())
+        assertThat(LedgerReplies.sendResult(order(null), answer).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
-        assertThat(LedgerReplies.toLookUp(order(null), answer).outcome()).isInstanceOf(NotSent.class);
+        assertThat(LedgerReplies.lookUpResult(order(null), answer).outcome()).isInstanceOf(NotSent.class);
     }
 
     @ParameterizedTest
@@ -246,8 +246,8 @@ class LedgerRepliesTest {
 
     @Test
     void a_call_without_a_reply_has_no_evidence() {
-        ProviderResult refused = LedgerReplies.toSend(order(null), new NeverSent("connect_refused"));
-        ProviderResult silent = LedgerReplies.toSend(order(null), new NoReply("read_timeout"));
+        ProviderResult refused = LedgerReplies.sendResult(order(null), new NeverSent("connect_refused"));
+        ProviderResult silent = LedgerReplies.sendResult(order(null), new NoReply("read_timeout"));
 
         assertThat(refused).isEqualTo(new ProviderResult(new NotSent("connect_refused"), null));
         assertThat(silent).isEqualTo(new ProviderResult(new Unknown("read_timeout"), null));
@@ -255,7 +255,7 @@ class LedgerRepliesTest {
 
     @Test
     void evidence_keeps_the_status_and_the_amount_but_no_balance() {
-        var heard = LedgerReplies.toSend(order(null), answered(200, entry("OK", 1500)))
+        var heard = LedgerReplies.sendResult(order(null), answered(200, entry("OK", 1500)))
                 .reply();
 
         assertThat(heard).isNotNull();
@@ -266,7 +266,7 @@ class LedgerRepliesTest {
 
     @Test
     void evidence_of_any_reply_is_bounded() {
-        var heard = LedgerReplies.toSend(order(null), answered(502, "x".repeat(50_000)))
+        var heard = LedgerReplies.sendResult(order(null), answered(502, "x".repeat(50_000)))
                 .reply();
 
         assertThat(heard).isNotNull();
@@ -278,7 +278,7 @@ class LedgerRepliesTest {
     @Test
     void a_very_long_status_is_cut_to_what_can_be_stored() {
         String body = entry("W".repeat(5_000), 0).replace("TWD", "X".repeat(5_000));
-        ProviderResult reply = LedgerReplies.toSend(order(null), answered(200, body));
+        ProviderResult reply = LedgerReplies.sendResult(order(null), answered(200, body));
 
         assertThat(reply.outcome())
                 .isInstanceOfSatisfying(

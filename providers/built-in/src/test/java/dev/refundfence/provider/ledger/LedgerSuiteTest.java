@@ -6,7 +6,7 @@ import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
@@ -49,13 +49,13 @@ class LedgerSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction found(Way way, RefundCase reported) {
-        return way == Way.LIST_BY_PAYMENT ? answering(200, "{\"items\":[" + entry(reported) + "]}") : reply(reported);
+    protected Reaction found(LookupWay way, RefundCase reported) {
+        return way == LookupWay.LIST_BY_PAYMENT ? answering(200, "{\"items\":[" + entry(reported) + "]}") : reply(reported);
     }
 
     @Override
-    protected Reaction nothing(Way way) {
-        return way == Way.LIST_BY_PAYMENT
+    protected Reaction notFound(LookupWay way) {
+        return way == LookupWay.LIST_BY_PAYMENT
                 ? answering(200, "{\"items\":[]}")
                 : answering(404, LedgerOrders.problem(404, "not_found"));
     }
@@ -94,7 +94,7 @@ class LedgerSuiteTest extends ProviderSuite {
     }
 
     private static String entry(RefundCase reported) {
-        String done = LedgerOrders.entry("OK", 1500).replace("98765", "\"" + PRIVATE + "\"");
+        String done = LedgerOrders.entry("OK", 1500).replace("98765", "\"" + PERSONAL_DATA + "\"");
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("OK", "PENDING").replace("\"refunded_minor\":1500", "\"refunded_minor\":0");

@@ -88,7 +88,7 @@ class LedgerWebhooksTest {
     void event_says_what_a_look_up_would_say_and_names_our_key() {
         ProviderEvent event = event(body("OK", 1500, 1500));
         assertThat(event.id()).isEqualTo("event-1");
-        assertThat(event.about().providerKey()).isEqualTo(ID);
+        assertThat(event.refundRef().providerKey()).isEqualTo(ID);
         assertThat(outcome(body("OK", 1500, 1500))).isEqualTo(new Succeeded(ID));
         assertThat(outcome(body("OK", 1500, 0))).isEqualTo(new Failed(ID, "nothing_to_refund"));
         assertThat(outcome(body("RETURNED", 1500, 0))).isEqualTo(new Failed(ID, "returned"));
@@ -107,8 +107,8 @@ class LedgerWebhooksTest {
             })
     void authentic_message_that_cannot_be_read_is_kept_and_says_nothing(String text) {
         ProviderEvent event = event(text);
-        assertThat(event.about()).isEqualTo(ProviderEvent.About.NONE);
-        assertThat(event.meaning().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
+        assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
+        assertThat(event.outcomeFor().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
         assertThat(event.reply().statusWord()).isEqualTo("unreadable_event");
     }
 
@@ -136,7 +136,7 @@ class LedgerWebhooksTest {
     }
 
     private static ProviderOutcome outcome(String body) {
-        return event(body).meaning().apply(order(null));
+        return event(body).outcomeFor().apply(order(null));
     }
 
     private static ProviderEvent event(String body) {

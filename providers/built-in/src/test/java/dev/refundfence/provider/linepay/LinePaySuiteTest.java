@@ -56,12 +56,12 @@ class LinePaySuiteTest extends ProviderSuite {
             {"returnCode":"0000","info":[{"transactionId":%s,"transactionType":"PAYMENT","productName":"For %s",
             "currency":"TWD","payStatus":"CAPTURE","payInfo":[{"method":"CREDIT_CARD","amount":1500}],
             "refundList":[{"refundTransactionId":2026010200000000001,"transactionType":"PAYMENT_REFUND","refundAmount":-1500}]}]}
-            """.formatted(paymentId(), PRIVATE));
+            """.formatted(paymentId(), PERSONAL_DATA));
     }
 
     private static Reaction withCode(String code) {
         return answering(200, """
             {"returnCode":"%s","returnMessage":"For %s","info":{"refundTransactionId":2026010200000000001}}
-            """.formatted(code, PRIVATE));
+            """.formatted(code, PERSONAL_DATA));
     }
 }

@@ -71,7 +71,7 @@ class LinePayTest {
 
     @Test
     void a_payment_without_a_status_and_with_only_its_packages_is_read() throws Exception {
-        var shown = (PaymentRead.Shown)
+        var shown = (PaymentRead.Described)
                 read(DETAILS.replace(ENTRY, "").replace("payStatus", "other").replace("payInfo", "packages"));
 
         assertThat(shown.total().capture()).isEqualTo(RefundedTotal.Capture.DONE);
@@ -97,7 +97,7 @@ class LinePayTest {
                         pending -> assertThat(pending.providerRefundId()).isEqualTo(REFUND));
 
         assertThat(linePay.moved(PAYMENT)).containsExactly(2_000L);
-        assertThat(((PaymentRead.Shown) account.read(PAYMENT, PAID)).captured()).isEqualTo(PAID);
+        assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured()).isEqualTo(PAID);
         assertThat(total().minor()).isEqualTo(2_000);
         assertThat(total().listed()).isEqualTo(Map.of(REFUND, 2_000L));
     }
@@ -106,7 +106,7 @@ class LinePayTest {
     void cents_other_currencies_and_other_ids_are_refused() {
         assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(1_550, "TWD")));
         assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(1_500, "JPY")));
-        assertThat(TestAccount.currencies().stream().filter(account.gateway()::takes))
+        assertThat(TestAccount.currencies().stream().filter(account.gateway()::supportsCurrency))
                 .containsExactly("TWD");
         for (String id : List.of("", "order-1", PAYMENT + "0", PAYMENT + "/void", "2.026010100000000E18")) {
             assertThatIllegalArgumentException()
@@ -116,16 +116,16 @@ class LinePayTest {
 
     @Test
     void a_lost_reply_shows_late_in_the_list_and_a_repeat_pays_again() {
-        linePay.takeTime(Duration.ZERO, Duration.ofHours(1));
+        linePay.setDelays(Duration.ZERO, Duration.ofHours(1));
         linePay.injectFaults(PAYMENT, StandIn.Fault.REPLY_IS_LOST);
 
         assertThat(send(TWENTY)).isInstanceOf(Unknown.class);
         assertThat(total().minor()).isZero();
         send(TWENTY);
-        linePay.passTime(Duration.ofHours(2));
+        linePay.advanceClock(Duration.ofHours(2));
 
         assertThat(total().listed()).hasSize(2);
-        linePay.giveBack(PAYMENT);
+        linePay.returnRefunds(PAYMENT);
         assertThat(total().minor()).isZero();
     }
 
@@ -136,9 +136,9 @@ class LinePayTest {
         assertThat(send(TWENTY)).isEqualTo(unclear("1179"));
 
         linePay.capture(PAYMENT, PAID.minor(), "TWD");
-        linePay.refundByHand(PAYMENT, 149_000);
+        linePay.refundInDashboard(PAYMENT, 149_000);
         assertThat(send(TWENTY)).isEqualTo(unclear("1164"));
-        linePay.refundByHand(PAYMENT, 1_000);
+        linePay.refundInDashboard(PAYMENT, 1_000);
         assertThat(send(TWENTY)).isEqualTo(unclear("1165"));
         assertThat(total().capture()).isEqualTo(Capture.DONE);
     }
@@ -151,7 +151,7 @@ class LinePayTest {
         assertThat(reason(new TestAccount(type, linePay.address(), wrong).read(PAYMENT, PAID)))
                 .isEqualTo(StopReason.CREDENTIALS_REFUSED);
         assertThat(reason(account.read(linePay.paymentId(2), PAID))).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
-        linePay.commit(StandIn.Breach.REFUSES_CREDENTIALS);
+        linePay.violate(StandIn.ContractViolation.REFUSES_CREDENTIALS);
         assertThat(send(TWENTY)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
 
@@ -206,7 +206,7 @@ class LinePayTest {
     @ParameterizedTest
     @MethodSource("readable")
     void a_payment_is_read_in_each_published_form(String body) throws IOException {
-        var shown = (PaymentRead.Shown) read(body);
+        var shown = (PaymentRead.Described) read(body);
 
         assertThat(shown.captured()).isEqualTo(PAID);
         assertThat(shown.total().capture()).isEqualTo(Capture.DONE);
@@ -217,7 +217,7 @@ class LinePayTest {
     @CsvSource({"CAPTURE, DONE", "AUTHORIZATION, AWAITED", "VOIDED_AUTHORIZATION, ENDED", "EXPIRED_AUTHORIZATION, ENDED"
     })
     void a_status_tells_the_capture(String status, Capture capture) throws IOException {
-        var shown = (PaymentRead.Shown) read(DETAILS.replace(ENTRY, "").replace("CAPTURE", status));
+        var shown = (PaymentRead.Described) read(DETAILS.replace(ENTRY, "").replace("CAPTURE", status));
 
         assertThat(shown.total().capture()).isEqualTo(capture);
     }
@@ -262,9 +262,9 @@ class LinePayTest {
 
     @Test
     void the_evidence_of_many_refunds_is_not_cut() {
-        IntStream.range(0, 200).forEach(any -> linePay.refundByHand(PAYMENT, 100));
+        IntStream.range(0, 200).forEach(any -> linePay.refundInDashboard(PAYMENT, 100));
 
-        assertThat(Json.of(total().evidence()).scalar("refunded")).isEqualTo("200.00 TWD");
+        assertThat(Json.parse(total().evidence()).scalar("refunded")).isEqualTo("200.00 TWD");
     }
 
     @Test
@@ -292,9 +292,9 @@ class LinePayTest {
     })
     void the_account_names_the_channel_and_the_mode(URI address, String mode, String otherMode) {
         assertThat(type.isTest(settings(address, "1650000001/" + mode))).isEqualTo(mode.equals("test"));
-        assertThat(type.faults(settings(address, "1650000001/" + mode))).isEmpty();
+        assertThat(type.validate(settings(address, "1650000001/" + mode))).isEmpty();
         for (String wrong : List.of("1650000001/" + otherMode, "1650000002/" + mode, ProviderSettings.NO_ACCOUNT)) {
-            assertThat(type.faults(settings(address, wrong)))
+            assertThat(type.validate(settings(address, wrong)))
                     .singleElement()
                     .asString()
                     .startsWith("account must");
@@ -318,7 +318,7 @@ class LinePayTest {
     }
 
     private RefundedTotal total() {
-        return ((PaymentRead.Shown) account.read(PAYMENT, PAID)).total();
+        return ((PaymentRead.Described) account.read(PAYMENT, PAID)).total();
     }
 
     private ProviderResult sent(int status, String reply) throws IOException {

@@ -41,11 +41,11 @@ class MollieRefusalsTest {
 
     @Test
     void a_long_reason_is_cut_to_its_column() {
-        assertThat(refusal("x".repeat(5_000)).reply().reason()).hasSize(Reply.REASON_LENGTH);
+        assertThat(refusal("x".repeat(5_000)).reply().reason()).hasSize(Reply.MAX_REASON_LENGTH);
     }
 
     private static ProviderResult refusal(String detail) {
         String body = "{\"status\":422,\"title\":\"Unprocessable Entity\",\"detail\":\"" + detail + "\"}";
-        return MollieReplies.toSend(ORDER, new Replied(422, Map.of("content-type", "application/hal+json"), body));
+        return MollieReplies.sendResult(ORDER, new Replied(422, Map.of("content-type", "application/hal+json"), body));
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.provider.mollie;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
 
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
@@ -64,8 +64,8 @@ class MollieSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction found(Way way, RefundCase reported) {
-        return way == Way.PROVIDER_ID ? answering(200, refund(reported)) : page(refund(reported));
+    protected Reaction found(LookupWay way, RefundCase reported) {
+        return way == LookupWay.PROVIDER_ID ? answering(200, refund(reported)) : page(refund(reported));
     }
 
     @Override
@@ -74,7 +74,7 @@ class MollieSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction nothing(Way way) {
+    protected Reaction notFound(LookupWay way) {
         return page("");
     }
 
@@ -107,7 +107,7 @@ class MollieSuiteTest extends ProviderSuite {
     private String refund(RefundCase reported) {
         String done = """
             {"id":"re_1","paymentId":"tr_1","amount":{"currency":"EUR","value":"15.00"},"status":"refunded",\
-            "description":"%s","metadata":{"provider_key":"%s"}}""".formatted(PRIVATE, order().providerKey());
+            "description":"%s","metadata":{"provider_key":"%s"}}""".formatted(PERSONAL_DATA, order().providerKey());
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("refunded", "queued");

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.provider.Listing;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.PaymentRead.Refunds;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
@@ -73,7 +73,7 @@ class MollieTest {
     void the_key_lives_too_briefly_for_any_resend() {
         CallOrder order = account.order("tr_1", TEN);
         send(order);
-        mollie.passTime(Duration.ofMinutes(61));
+        mollie.advanceClock(Duration.ofMinutes(61));
 
         send(order);
 
@@ -90,7 +90,7 @@ class MollieTest {
             assertThat(notSent.reason()).isEqualTo(StopReason.ASKED_TO_WAIT);
             assertThat(notSent.retryAfter()).hasHours(1);
         });
-        mollie.passTime(Duration.ofHours(1));
+        mollie.advanceClock(Duration.ofHours(1));
         assertThat(send(second)).isInstanceOf(Pending.class);
     }
 
@@ -118,31 +118,31 @@ class MollieTest {
         mollie.injectFaults("tr_1", StandIn.Fault.REPLY_IS_LOST);
         assertThat(send(order)).isInstanceOf(Unknown.class);
 
-        IntStream.range(0, 250).forEach(any -> mollie.refundByHand("tr_1", 1));
-        assertThat(account.gateway().lookUp(order, Way.LIST_BY_PAYMENT).outcome())
+        IntStream.range(0, 250).forEach(any -> mollie.refundInDashboard("tr_1", 1));
+        assertThat(account.gateway().lookUp(order, LookupWay.LIST_BY_PAYMENT).outcome())
                 .isEqualTo(new Succeeded("re_0"));
-        assertThat(shown(order).refunds()).isEqualTo(Refunds.INCLUDE_THIS_ONE);
+        assertThat(shown(order).coverage()).isEqualTo(RefundCoverage.CONTAINS_THIS_REFUND);
 
-        IntStream.range(0, 250).forEach(any -> mollie.refundByHand("tr_1", 1));
-        assertThat(account.gateway().lookUp(order, Way.LIST_BY_PAYMENT).outcome())
-                .isEqualTo(Listing.TOO_LONG);
-        assertThat(shown(order).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        IntStream.range(0, 250).forEach(any -> mollie.refundInDashboard("tr_1", 1));
+        assertThat(account.gateway().lookUp(order, LookupWay.LIST_BY_PAYMENT).outcome())
+                .isEqualTo(RefundListSearch.TOO_LONG);
+        assertThat(shown(order).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
     void a_total_that_the_list_lacks_is_unexplained() {
-        mollie.refundByHand("tr_1", 500);
+        mollie.refundInDashboard("tr_1", 500);
         mollie.hideRefunds("tr_1", 1);
         CallOrder order = account.order("tr_1", TEN);
 
         assertThat(shown(order).hint()).isEqualTo(new PaymentHint(List.of("tr_1"), new Money(500, "EUR")));
-        assertThat(shown(order).refunds()).isEqualTo(Refunds.EXPLAINED);
+        assertThat(shown(order).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
     }
 
     @ParameterizedTest
     @CsvSource({"9.99, UNEXPLAINED", "10.00, EXPLAINED"})
     void a_transfer_is_stopped_if_too_little_remains_and_a_short_list_needs_no_next_link(
-            String remaining, Refunds verdict) throws IOException {
+            String remaining, RefundCoverage verdict) throws IOException {
         String payment = """
             {"id":"tr_1","status":"paid","amount":{"currency":"EUR","value":"80.00"},\
             "amountRemaining":{"currency":"EUR","value":"%s"}}""".formatted(remaining);
@@ -151,22 +151,22 @@ class MollieTest {
             PaymentRead read =
                     new TestAccount(new MollieProvider(), server.address(), mollie.settings()).read("tr_1", TEN);
 
-            assertThat(((PaymentRead.Shown) read).refunds()).isEqualTo(verdict);
+            assertThat(((PaymentRead.Described) read).coverage()).isEqualTo(verdict);
         }
     }
 
     @Test
     void a_refund_that_is_newer_than_the_list_leaves_the_payment_unexplained() {
-        mollie.refundByHand("tr_1", 500);
-        mollie.beforeAnswering("/v2/payments/tr_1/refunds", () -> mollie.refundByHand("tr_1", 1_000));
+        mollie.refundInDashboard("tr_1", 500);
+        mollie.beforeAnswering("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
-        assertThat(shown(account.order("tr_1", TEN)).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(account.order("tr_1", TEN)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
     void a_refund_is_found_below_its_payment_and_else_in_the_accounts_list() {
         mollie.capture("tr_2", 100_000, "EUR");
-        mollie.refundByHand("tr_1", 500);
+        mollie.refundInDashboard("tr_1", 500);
         List<String> asked = new CopyOnWriteArrayList<>();
         mollie.observe((request, reply) -> asked.add(request.path()));
 
@@ -200,7 +200,7 @@ class MollieTest {
 
     @Test
     void an_event_of_the_other_mode_or_about_something_else_is_ignored_and_a_thin_one_names_its_refund() {
-        mollie.refundByHand("tr_1", 500);
+        mollie.refundInDashboard("tr_1", 500);
 
         assertThat(hear(mollie.events().getLast().replace("\"test\"", "\"live\"")))
                 .isInstanceOf(Ignored.class);
@@ -209,14 +209,14 @@ class MollieTest {
         assertThat(hear("{\"id\":\"e\",\"type\":\"refund.failed\",\"entityId\":\"re_0\"}"))
                 .isInstanceOfSatisfying(
                         Authentic.class,
-                        thin -> assertThat(thin.event().onlyNamesItsRefund()).isTrue());
+                        thin -> assertThat(thin.event().isChangeNotice()).isTrue());
     }
 
     @Test
     void a_refusal_names_its_one_cause() {
         assertThat(List.of(
-                        account.hear(Map.of(), "{}"),
-                        account.hear(mollie.signed("{ }").headers(), "{}")))
+                        account.readWebhook(Map.of(), "{}"),
+                        account.readWebhook(mollie.signed("{ }").headers(), "{}")))
                 .map(heard -> ((Forged) heard.getFirst()).why())
                 .satisfiesExactly(
                         why -> assertThat(why).contains("X-Mollie-Signature"),
@@ -225,7 +225,7 @@ class MollieTest {
 
     @Test
     void a_classic_webhook_is_ignored_with_a_warning_that_names_the_fix() {
-        assertThat(account.hear(Map.of(), "id=tr_1"))
+        assertThat(account.readWebhook(Map.of(), "id=tr_1"))
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Ignored.class, ignored -> assertThat(ignored.warning()).contains("classic", "webhookUrl"));
@@ -235,11 +235,11 @@ class MollieTest {
         return account.gateway().send(order).outcome();
     }
 
-    private PaymentRead.Shown shown(CallOrder order) {
-        return (PaymentRead.Shown) account.read(order).read();
+    private PaymentRead.Described shown(CallOrder order) {
+        return (PaymentRead.Described) account.read(order).read();
     }
 
     private WebhookMessage hear(String event) {
-        return account.hear(mollie.signed(event).headers(), event).getFirst();
+        return account.readWebhook(mollie.signed(event).headers(), event).getFirst();
     }
 }

@@ -11,7 +11,7 @@ import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
-import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.standin.StandIn;
@@ -31,20 +31,20 @@ class NewebPayStandInTest {
             String id = newebPay.paymentId(1);
             var whole = new Money(150_000, "TWD");
             CallOrder order = account.order(id, whole);
-            newebPay.takeTime(Duration.ofHours(1), Duration.ZERO);
+            newebPay.setDelays(Duration.ofHours(1), Duration.ZERO);
             newebPay.authorise(id, 150_000);
-            assertThat(new NewebPayProvider().faults(account.settings())).isEmpty();
+            assertThat(new NewebPayProvider().validate(account.settings())).isEmpty();
             assertThat(total(account.read(id, whole)).capture()).isEqualTo(Capture.AWAITED);
             assertThat(account.gateway().send(order).outcome().text()).isEqualTo("declined: TRA10035");
 
             newebPay.capture(id, 150_000, "TWD");
-            var stalled = new Sending(Instant.now().minusSeconds(130), 0);
+            var stalled = new SendContext(Instant.now().minusSeconds(130), 0);
             assertThat(account.gateway().send(order, stalled).outcome().text()).isEqualTo("declined: TRA40014");
             assertThat(account.gateway().send(order).outcome()).isInstanceOf(Pending.class);
             assertThat(account.gateway().send(order).outcome().text()).isEqualTo("declined: TRA10036");
             assertThat(total(account.read(id, whole)).pending()).isTrue();
 
-            newebPay.passTime(Duration.ofHours(1));
+            newebPay.advanceClock(Duration.ofHours(1));
             assertThat(total(account.read(id, whole)))
                     .extracting(RefundedTotal::capture, RefundedTotal::minor, RefundedTotal::pending)
                     .containsExactly(Capture.DONE, 150_000L, false);
@@ -64,7 +64,7 @@ class NewebPayStandInTest {
             assertThat(account.gateway().send(account.order(id, THIRTY)).outcome())
                     .isInstanceOf(Mismatch.class);
 
-            newebPay.commit(StandIn.Breach.REFUSES_CREDENTIALS);
+            newebPay.violate(StandIn.ContractViolation.REFUSES_CREDENTIALS);
             assertThat(unread(account.read(id, THIRTY)).reason()).isEqualTo(StopReason.CREDENTIALS_REFUSED);
 
             newebPay.lockOut(Duration.ofHours(1));

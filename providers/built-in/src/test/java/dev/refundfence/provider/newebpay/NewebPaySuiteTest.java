@@ -13,7 +13,7 @@ class NewebPaySuiteTest extends ProviderSuite {
 
     private static final String ACCEPTED = """
         {"Status":"SUCCESS","Message":"%s","Result":{"MerchantID":"MS127874575","Amt":30,\
-        "MerchantOrderNo":"Vanespl_ec_1695795668","TradeNo":"23092714215835071"}}""".formatted(PRIVATE);
+        "MerchantOrderNo":"Vanespl_ec_1695795668","TradeNo":"23092714215835071"}}""".formatted(PERSONAL_DATA);
 
     @Override
     protected ProviderType type() {
@@ -59,6 +59,6 @@ class NewebPaySuiteTest extends ProviderSuite {
 
     @Override
     protected Reaction whollyRefunded() {
-        return answering(200, NewebPayTest.payment("6", "3", "3", "0").replace("授權成功", PRIVATE));
+        return answering(200, NewebPayTest.payment("6", "3", "3", "0").replace("授權成功", PERSONAL_DATA));
     }
 }

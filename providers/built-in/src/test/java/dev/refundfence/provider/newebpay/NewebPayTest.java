@@ -17,7 +17,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
-import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
@@ -64,7 +64,7 @@ class NewebPayTest {
     @Test
     void the_query_of_the_manual_is_signed_and_read_as_it_says() throws IOException {
         try (var server = new RawServer(answering(200, payment("1", "0", "0", "30")))) {
-            var shown = (PaymentRead.Shown) account(server).read(PAYMENT, THIRTY);
+            var shown = (PaymentRead.Described) account(server).read(PAYMENT, THIRTY);
 
             assertThat(server.requests().getFirst())
                     .startsWith("POST /API/QueryTradeInfo ")
@@ -97,7 +97,7 @@ class NewebPayTest {
             TestAccount account = account(server);
             CallOrder order = account.order(PAYMENT, THIRTY);
 
-            ProviderResult result = account.gateway().send(order, new Sending(Instant.ofEpochSecond(1641348593), 0));
+            ProviderResult result = account.gateway().send(order, new SendContext(Instant.ofEpochSecond(1641348593), 0));
 
             assertThat(order.sentRequest()).isEqualTo(fields);
             assertThat(server.requests().getFirst())
@@ -252,9 +252,9 @@ class NewebPayTest {
     void what_newebpay_cannot_take_is_refused_before_any_request() {
         var account = new TestAccount(new NewebPayProvider(), URI.create("http://127.0.0.1:9"), SETTINGS);
 
-        assertThat(account.gateway().contract().terms().partial()).isFalse();
-        assertThat(account.gateway().takes("TWD")).isTrue();
-        assertThat(account.gateway().takes("USD")).isFalse();
+        assertThat(account.gateway().contract().capabilities().partialRefunds()).isFalse();
+        assertThat(account.gateway().supportsCurrency("TWD")).isTrue();
+        assertThat(account.gateway().supportsCurrency("USD")).isFalse();
         assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(3_050, "TWD")));
         assertThatIllegalArgumentException().isThrownBy(() -> account.read(account.order(PAYMENT, THIRTY)));
         for (String id : List.of("23092714215835071", "a/1/2", "a&Cancel=1/2")) {
@@ -275,7 +275,7 @@ class NewebPayTest {
         var type = new NewebPayProvider();
         var settings = new ProviderSettings(URI.create(address), account, type.contract(), List.of(), SETTINGS);
 
-        assertThat(type.faults(settings)).hasSize(agrees ? 0 : 1).allMatch(fault -> fault.startsWith("account "));
+        assertThat(type.validate(settings)).hasSize(agrees ? 0 : 1).allMatch(fault -> fault.startsWith("account "));
     }
 
     /** The manual's reply with these states and this balance, which its {@code CheckCode} does not cover. */
@@ -312,7 +312,7 @@ class NewebPayTest {
     }
 
     static RefundedTotal total(PaymentRead read) {
-        return ((PaymentRead.Shown) read).total();
+        return ((PaymentRead.Described) read).total();
     }
 
     static NotSent unread(PaymentRead read) {

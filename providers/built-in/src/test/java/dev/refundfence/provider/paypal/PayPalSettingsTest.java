@@ -18,9 +18,9 @@ class PayPalSettingsTest {
 
     @Test
     void its_webhooks_cannot_be_declared_proof() {
-        ProviderContract trusting = paypal.contract().with(new ProviderContract.Terms(true, true, Map.of(), true));
+        ProviderContract trusting = paypal.contract().with(new ProviderContract.Capabilities(true, true, Map.of(), true));
 
-        assertThat(paypal.faults(settings("https://api-m.paypal.com", "live", trusting)))
+        assertThat(paypal.validate(settings("https://api-m.paypal.com", "live", trusting)))
                 .singleElement()
                 .asString()
                 .startsWith("contract.webhook-is-proof");

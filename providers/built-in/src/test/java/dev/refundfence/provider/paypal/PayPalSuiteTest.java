@@ -3,7 +3,7 @@ package dev.refundfence.provider.paypal;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
@@ -86,12 +86,12 @@ class PayPalSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction found(Way way, RefundCase reported) {
-        return way == Way.PROVIDER_ID ? answering(200, refund(reported)) : order(refund(reported));
+    protected Reaction found(LookupWay way, RefundCase reported) {
+        return way == LookupWay.PROVIDER_ID ? answering(200, refund(reported)) : order(refund(reported));
     }
 
     @Override
-    protected Reaction nothing(Way way) {
+    protected Reaction notFound(LookupWay way) {
         return order("");
     }
 
@@ -127,7 +127,7 @@ class PayPalSuiteTest extends ProviderSuite {
         String done = """
             {"id":"R1","status":"COMPLETED","amount":{"currency_code":"EUR","value":"15.00"},"note_to_payer":"%s",\
             "invoice_id":"%s","links":[{"rel":"up","href":"https://api.paypal.com/v2/payments/captures/%s"}]}\
-            """.formatted(PRIVATE, order().providerKey(), CAPTURE);
+            """.formatted(PERSONAL_DATA, order().providerKey(), CAPTURE);
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("COMPLETED", "PENDING");

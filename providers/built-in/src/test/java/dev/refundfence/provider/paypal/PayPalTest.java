@@ -12,8 +12,8 @@ import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.PaymentRead.Refunds;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -92,7 +92,7 @@ class PayPalTest {
     @Test
     void a_send_never_waits_for_a_token_and_an_expired_one_pauses_nothing() {
         assertThat(send(order)).isEqualTo(new NotSent("no_access_token"));
-        paypal.passTime(Duration.ofHours(10));
+        paypal.advanceClock(Duration.ofHours(10));
         assertThat(send(order)).isEqualTo(new NotSent("access_token_refused"));
         assertThat(paypal.moved(CAPTURE)).isEmpty();
 
@@ -132,7 +132,7 @@ class PayPalTest {
     void errors(int status, String issues, String expected) {
         String body = "{\"name\":\"X\",\"details\":[{\"issue\":\"" + issues.replace(" ", "\"},{\"issue\":\"") + "\"}]}";
 
-        ProviderResult result = PayPalReplies.toSend(order, new Replied(status, Map.of(), body));
+        ProviderResult result = PayPalReplies.sendResult(order, new Replied(status, Map.of(), body));
 
         String kind = result.outcome() instanceof Declined declined
                 ? Objects.toString(declined.reviewReason(), "final")
@@ -145,7 +145,7 @@ class PayPalTest {
     void a_dashboards_refund_with_the_payments_references_may_be_ours_and_a_missing_order_says_nothing() {
         assertThat(lookUp()).isInstanceOf(NotFound.class);
 
-        paypal.refundByHand(CAPTURE, 1_000);
+        paypal.refundInDashboard(CAPTURE, 1_000);
         assertThat(lookUp()).isInstanceOf(ProviderOutcome.Ambiguous.class);
 
         paypal.forgetOrder(CAPTURE);
@@ -155,10 +155,10 @@ class PayPalTest {
     @Test
     void without_its_order_only_a_capture_that_was_never_refunded_is_explained() {
         paypal.forgetOrder(CAPTURE);
-        assertThat(shown().refunds()).isEqualTo(Refunds.EXPLAINED);
+        assertThat(shown().coverage()).isEqualTo(RefundCoverage.EXPLAINED);
 
-        paypal.refundByHand(CAPTURE, 1_000);
-        assertThat(shown().refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        paypal.refundInDashboard(CAPTURE, 1_000);
+        assertThat(shown().coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @ParameterizedTest
@@ -180,7 +180,7 @@ class PayPalTest {
         "CHARGEBACK, NONE, 20.00, LOST, EXPLAINED"
     })
     void a_refund_that_has_ended_a_dispute_counts_once(
-            String stage, String reason, String refunded, Dispute.Status status, Refunds verdict) throws IOException {
+            String stage, String reason, String refunded, Dispute.Status status, RefundCoverage verdict) throws IOException {
         String dispute = """
             {"dispute_id":"PP-1","status":"RESOLVED","dispute_life_cycle_stage":"%s",\
             "dispute_amount":{"currency_code":"EUR","value":"100.00"},"dispute_outcome":{"outcome_code":"RESOLVED_BUYER_FAVOUR",\
@@ -189,9 +189,9 @@ class PayPalTest {
         PaymentResult result =
                 readScripted("\"PARTIALLY_REFUNDED\"", "{\"items\":[{\"dispute_id\":\"PP-1\"}]}", dispute);
 
-        assertThat(((PaymentRead.Shown) result.read()).refunds()).isEqualTo(verdict);
+        assertThat(((PaymentRead.Described) result.read()).coverage()).isEqualTo(verdict);
         assertThat(result.disputes())
-                .containsExactly(new Dispute("PP-1", List.of(CAPTURE), status, Money.typed(refunded, "EUR"), null));
+                .containsExactly(new Dispute("PP-1", List.of(CAPTURE), status, Money.parseMajorUnits(refunded, "EUR"), null));
     }
 
     @Test
@@ -200,7 +200,7 @@ class PayPalTest {
                 readScripted("\"PENDING\",\"status_details\":{\"reason\":\"BUYER_COMPLAINT\"}", "{}", "");
 
         assertThat(result.read())
-                .isEqualTo(new PaymentRead.Shown(new Money(10_000, "EUR"), null, true, Refunds.EXPLAINED));
+                .isEqualTo(new PaymentRead.Described(new Money(10_000, "EUR"), null, true, RefundCoverage.EXPLAINED));
     }
 
     @ParameterizedTest
@@ -230,15 +230,15 @@ class PayPalTest {
     void a_dispute_with_an_unclear_outcome_is_left_to_people(String outcome) {
         paypal.dispute(CAPTURE, outcome);
 
-        assertThat(shown().refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown().coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
     void a_reversal_is_no_refund() {
-        paypal.refundByHand(CAPTURE, 1_000);
+        paypal.refundInDashboard(CAPTURE, 1_000);
         String reversal = paypal.events().getLast().replace("CAPTURE.REFUNDED", "CAPTURE.REVERSED");
 
-        assertThat(account.hear(paypal.signed(reversal).headers(), reversal))
+        assertThat(account.readWebhook(paypal.signed(reversal).headers(), reversal))
                 .containsExactly(
                         new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, PaymentHint.ANY_DISPUTE)));
     }
@@ -254,7 +254,7 @@ class PayPalTest {
                 "http://169.254.169.254/v1/notifications/certs/CERT-1"
             })
     void no_certificate_is_fetched_for_another_address(String address) {
-        paypal.refundByHand(CAPTURE, 1_000);
+        paypal.refundInDashboard(CAPTURE, 1_000);
         List<String> asked = new CopyOnWriteArrayList<>();
         paypal.observe((request, reply) -> asked.add(request.path()));
 
@@ -264,7 +264,7 @@ class PayPalTest {
 
     @Test
     void a_certificate_without_its_chain_verifies_if_it_has_paypals_name() throws IOException {
-        paypal.refundByHand(CAPTURE, 1_000);
+        paypal.refundInDashboard(CAPTURE, 1_000);
         assertThat(hear(Map.of())).hasOnlyElementsOfType(Authentic.class);
 
         // It certifies the same key, for www.paypal.com.
@@ -278,7 +278,7 @@ class PayPalTest {
     @ParameterizedTest
     @CsvSource({"2019-12-31T23:59:59Z, false", "2119-12-31T23:59:59Z, true", "2120-01-01T00:00:01Z, false"})
     void the_certificate_must_have_been_valid_when_the_webhook_was_signed(Instant signedAt, boolean isAuthentic) {
-        paypal.refundByHand(CAPTURE, 1_000);
+        paypal.refundInDashboard(CAPTURE, 1_000);
         Webhook webhook = StandInPayPal.signed(paypal.events().getLast(), StandInPayPal.WEBHOOK_ID, signedAt);
         Map<String, List<String>> headers = new HashMap<>();
         webhook.headers().forEach((name, value) -> headers.put(name, List.of(value)));
@@ -299,7 +299,7 @@ class PayPalTest {
             """.formatted(kind, field, CAPTURE, amount);
 
         var heard =
-                (Authentic) account.hear(paypal.signed(event).headers(), event).getFirst();
+                (Authentic) account.readWebhook(paypal.signed(event).headers(), event).getFirst();
 
         assertThat(heard.event().refund())
                 .isEqualTo(new ReportedRefund("R1", List.of(CAPTURE), new Money(3_000, "EUR"), Status.SUCCEEDED));
@@ -311,7 +311,7 @@ class PayPalTest {
     void the_reversal_of_a_sale_has_its_payment_read(String field) {
         String event = "{\"event_type\":\"PAYMENT.SALE.REVERSED\",\"resource\":{%s:\"%s\"}}".formatted(field, CAPTURE);
 
-        assertThat(account.hear(paypal.signed(event).headers(), event))
+        assertThat(account.readWebhook(paypal.signed(event).headers(), event))
                 .containsExactly(
                         new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, PaymentHint.ANY_DISPUTE)));
     }
@@ -319,9 +319,9 @@ class PayPalTest {
     /** The payment has three refunds, R…0 to R…2. Each one's total leaves out the later ones. */
     @ParameterizedTest
     @CsvSource({"0 1 2, EXPLAINED", "0 2, UNEXPLAINED", "2, UNEXPLAINED", "0 1 2 9, UNEXPLAINED"})
-    void without_an_order_the_known_refunds_must_add_up_to_their_highest_total(String known, Refunds verdict) {
+    void without_an_order_the_known_refunds_must_add_up_to_their_highest_total(String known, RefundCoverage verdict) {
         paypal.captureSale(CAPTURE, 10_000, "EUR");
-        List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundByHand(CAPTURE, minor));
+        List.of(1_000L, 2_000L, 3_000L).forEach(minor -> paypal.refundInDashboard(CAPTURE, minor));
 
         assertThat(readKnowing(known)).isEqualTo(verdict);
     }
@@ -341,18 +341,18 @@ class PayPalTest {
                         .toArray(RawServer.Reaction[]::new))) {
             account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());
 
-            assertThat(readKnowing("0")).isEqualTo(Refunds.UNEXPLAINED);
+            assertThat(readKnowing("0")).isEqualTo(RefundCoverage.UNEXPLAINED);
         }
     }
 
-    private Refunds readKnowing(String refundNumbers) {
+    private RefundCoverage readKnowing(String refundNumbers) {
         var query = new PaymentQuery("paypal", account.gateway().account(), CAPTURE, TEN, null, null);
         List<String> ids = Stream.of(refundNumbers.split(" "))
                 .map(number -> "R000000000000000" + number)
                 .toList();
-        return ((PaymentRead.Shown)
+        return ((PaymentRead.Described)
                         account.gateway().readPayment(query, () -> ids).read())
-                .refunds();
+                .coverage();
     }
 
     @Test
@@ -360,15 +360,15 @@ class PayPalTest {
         String minimal = "{\"id\":\"R1\",\"status\":\"COMPLETED\"}";
         String withAmount = minimal.replace("}", ",\"amount\":{\"currency_code\":\"EUR\",\"value\":\"10.00\"}}");
 
-        assertThat(PayPalReplies.toSend(order, new Replied(201, Map.of(), withAmount))
+        assertThat(PayPalReplies.sendResult(order, new Replied(201, Map.of(), withAmount))
                         .outcome())
                 .isEqualTo(new Succeeded("R1"));
-        assertThat(PayPalReplies.toSend(order, new Replied(201, Map.of(), minimal))
+        assertThat(PayPalReplies.sendResult(order, new Replied(201, Map.of(), minimal))
                         .outcome())
                 .isInstanceOfSatisfying(
                         ProviderOutcome.Pending.class,
                         pending -> assertThat(pending.providerRefundId()).isEqualTo("R1"));
-        assertThat(PayPalReplies.toLookUp(order, new Replied(200, Map.of(), withAmount))
+        assertThat(PayPalReplies.lookUpResult(order, new Replied(200, Map.of(), withAmount))
                         .outcome())
                 .as("an id that an operator has typed may be of another capture")
                 .isInstanceOf(Unknown.class);
@@ -380,7 +380,7 @@ class PayPalTest {
         try (var server = new RawServer(answering(503, ""))) {
             account = new TestAccount(new PayPalProvider(), server.address(), paypal.settings());
 
-            assertThat(account.hear(paypal.signed(event).headers(), event))
+            assertThat(account.readWebhook(paypal.signed(event).headers(), event))
                     .hasOnlyElementsOfType(WebhookMessage.Ignored.class);
         }
     }
@@ -390,11 +390,11 @@ class PayPalTest {
     }
 
     private ProviderOutcome lookUp() {
-        return account.gateway().lookUp(order, Way.LIST_BY_PAYMENT).outcome();
+        return account.gateway().lookUp(order, LookupWay.LIST_BY_PAYMENT).outcome();
     }
 
-    private PaymentRead.Shown shown() {
-        return (PaymentRead.Shown) account.read(order).read();
+    private PaymentRead.Described shown() {
+        return (PaymentRead.Described) account.read(order).read();
     }
 
     /** The last event, with these headers in place of its own. */
@@ -402,6 +402,6 @@ class PayPalTest {
         Webhook webhook = paypal.signed(paypal.events().getLast());
         Map<String, String> headers = new HashMap<>(webhook.headers());
         headers.putAll(changed);
-        return account.hear(headers, webhook.body());
+        return account.readWebhook(headers, webhook.body());
     }
 }

@@ -70,18 +70,18 @@ final class Meanings {
                 none.notSent().reason() == StopReason.PAYMENT_NOT_FOUND
                         ? NO_SUCH_PAYMENT
                         : UNKNOWN + none.notSent().why();
-            case PaymentRead.Shown shown when shown.unsupported() != null -> UNKNOWN + shown.unsupported();
-            case PaymentRead.Shown shown -> of(shown, result);
+            case PaymentRead.Described shown when shown.unsupportedReason() != null -> UNKNOWN + shown.unsupportedReason();
+            case PaymentRead.Described shown -> of(shown, result);
         };
     }
 
-    private static String of(PaymentRead.Shown shown, PaymentResult result) {
+    private static String of(PaymentRead.Described shown, PaymentResult result) {
         RefundedTotal total = shown.total();
         if (total != null) {
             var nothing = new Money(0, shown.captured().currency());
             return payment(total.capture() == RefundedTotal.Capture.DONE ? shown.captured() : nothing, total.minor());
         }
-        if (shown.refunds() == PaymentRead.Refunds.UNEXPLAINED) {
+        if (shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED) {
             return UNKNOWN + "its refunds are unexplained";
         }
         long refunded = result.refunds().stream()

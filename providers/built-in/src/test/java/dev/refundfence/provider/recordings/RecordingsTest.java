@@ -20,10 +20,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
-import dev.refundfence.csv.LineFaults;
+import dev.refundfence.csv.LineErrors;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.adyen.AdyenProvider;
 import dev.refundfence.provider.adyen.AdyenReport;
@@ -109,7 +109,7 @@ class RecordingsTest {
             var known = new CallOrder(
                     order.key(), "", order.providerKey(), order.providerPaymentId(), order.amount(), id, null, null);
             playback.judge(
-                    "look-up", file, succeeded, Meanings.of(account.gateway().lookUp(known, Way.PROVIDER_ID)));
+                    "look-up", file, succeeded, Meanings.of(account.gateway().lookUp(known, LookupWay.PROVIDER_ID)));
         } else if (exchange.call().startsWith("GET /v1/payment_intents/") && exchange.status() == 404) {
             playback.answer("/v1/payment_intents/pi_1", 404, reply);
             playback.judge("unknown payment", file, NO_SUCH_PAYMENT, ofPayment(account, "pi_1", ANY_AMOUNT));
@@ -253,7 +253,7 @@ class RecordingsTest {
             says = Meanings.refund("SUCCEEDED", refund.path("id").asText(), List.of(capture), payPalMoney(refund));
         }
         playback.noteEvent(body);
-        List<WebhookMessage> read = account.hear(playback.standIn.signed(body).headers(), body);
+        List<WebhookMessage> read = account.readWebhook(playback.standIn.signed(body).headers(), body);
         playback.judge("event", event.path("id"), says, Meanings.of(read));
     }
 
@@ -368,7 +368,7 @@ class RecordingsTest {
     private static String hearAdyen(Playback playback, TestAccount account, JsonNode item) {
         String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
         playback.noteEvent(body);
-        return Meanings.of(account.hear(playback.standIn.signed(body).headers(), body));
+        return Meanings.of(account.readWebhook(playback.standIn.signed(body).headers(), body));
     }
 
     private static void playAdyenReport(Playback playback, Path file) throws IOException {
@@ -389,12 +389,12 @@ class RecordingsTest {
                                     row.text("gross currency"))));
                 }
             }
-            LineFaults faults = new AdyenReport.Format()
+            LineErrors faults = new AdyenReport.Format()
                     .open(report, "")
                     .readAll(line -> read.add(Meanings.refund(
                             line.status(), line.providerRefundId(), line.providerPaymentIds(), line.amount())));
             playback.judge(
-                    "report", file, "" + says, faults.count() == 0 ? "" + read : Meanings.UNKNOWN + faults.first());
+                    "report", file, "" + says, faults.count() == 0 ? "" + read : Meanings.UNKNOWN + faults.firstErrors());
         }
     }
 

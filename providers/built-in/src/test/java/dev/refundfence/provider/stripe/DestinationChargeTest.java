@@ -50,11 +50,11 @@ class DestinationChargeTest {
             String payment, String transfer, String fee, boolean reversed, boolean feeRefunded) {
         TestAccount account = account(transfer, fee);
         CallOrder order = account.order(payment, TEN);
-        var read = (PaymentRead.Shown) account.read(order).read();
+        var read = (PaymentRead.Described) account.read(order).read();
         String request = account.gateway().render(order, read);
         var rendered = new CallOrder(order.key(), "stripe", order.providerKey(), payment, TEN, null, request, null);
 
-        assertThat(read.unsupported()).isNull();
+        assertThat(read.unsupportedReason()).isNull();
         assertThat(account.gateway().send(rendered).outcome()).isInstanceOf(Succeeded.class);
         assertThat(request.contains("reverse_transfer=true")).isEqualTo(reversed);
         assertThat(request.contains("refund_application_fee=true")).isEqualTo(feeRefunded);
@@ -67,19 +67,19 @@ class DestinationChargeTest {
     void without_the_settings_the_refusal_names_them() {
         TestAccount account = account("", "");
 
-        assertThat(((PaymentRead.Shown) account.read("pi_fee", TEN)).unsupported())
+        assertThat(((PaymentRead.Described) account.read("pi_fee", TEN)).unsupportedReason())
                 .contains("reverse-transfer", "refund-application-fee");
-        assertThat(((PaymentRead.Shown) account.read("pi_fee", TEN)).split())
+        assertThat(((PaymentRead.Described) account.read("pi_fee", TEN)).split())
                 .as("what keeps operators from overruling that")
                 .isEqualTo(PaymentRead.Split.TRANSFER_AND_FEE);
-        assertThat(((PaymentRead.Shown) account.read("pi_plain", TEN)).unsupported())
+        assertThat(((PaymentRead.Described) account.read("pi_plain", TEN)).unsupportedReason())
                 .isNull();
     }
 
     @ParameterizedTest
     @CsvSource({"true, ''", "'', false", "yes, true", "false, true"})
     void half_a_decision_stops_the_start(String transfer, String fee) {
-        assertThat(new StripeProvider().faults(account(transfer, fee).settings()))
+        assertThat(new StripeProvider().validate(account(transfer, fee).settings()))
                 .singleElement()
                 .asString()
                 .contains("reverse-transfer", "refund-application-fee");

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentRead.NoAnswer;
-import dev.refundfence.provider.PaymentRead.Shown;
+import dev.refundfence.provider.PaymentRead.Described;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -54,7 +54,7 @@ abstract class ScriptedPayment {
 
     /** Finds the entry of the first body, and must use every body. Null if it is no refund. */
     Status found(String... bodies) {
-        ProviderResult result = StripePayments.find(StripeBody.of(bodies[0]).string("id"), 2, answering(bodies));
+        ProviderResult result = StripePayments.find(StripeBody.parse(bodies[0]).string("id"), 2, answering(bodies));
         assertThat(asked).hasSameSizeAs(bodies);
         return result.outcome() instanceof ProviderOutcome.Declined
                         || (result.reports().isEmpty() && result.outcome() instanceof ProviderOutcome.Failed)
@@ -62,8 +62,8 @@ abstract class ScriptedPayment {
                 : result.reports().getFirst().refund().status();
     }
 
-    static Shown shown(PaymentResult result) {
-        return (Shown) result.read();
+    static Described shown(PaymentResult result) {
+        return (Described) result.read();
     }
 
     static NotSent notSent(PaymentResult result) {

@@ -8,7 +8,7 @@ import static dev.refundfence.provider.stripe.StripeOrders.order;
 import static dev.refundfence.provider.stripe.StripeOrders.page;
 import static dev.refundfence.provider.stripe.StripeOrders.refund;
 import static dev.refundfence.provider.testkit.RawServer.answering;
-import static dev.refundfence.provider.testkit.RawServer.silence;
+import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -22,7 +22,7 @@ import com.stripe.param.RefundCreateParams;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentRead.Split;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
@@ -114,7 +114,7 @@ class StripeGatewayTest {
     /** Shows why we do not use the library's HTTP client: even with retries off, it sends this request twice. */
     @Test
     void left_to_its_own_client_the_library_repeats_a_request() throws IOException {
-        try (RawServer server = new RawServer(silence())) {
+        try (RawServer server = new RawServer(closingWithoutReply())) {
             StripeClient alone = StripeClient.builder()
                     .setMaxNetworkRetries(0)
                     .setApiKey("sk_test_secret")
@@ -133,7 +133,7 @@ class StripeGatewayTest {
         ProviderGateway gateway = gateway(server.address());
         ProviderOutcome sent = gateway.send(order(gateway.render(order(null)))).outcome();
         ProviderOutcome lookedUp =
-                gateway.lookUp(order(null), Way.LIST_BY_PAYMENT).outcome();
+                gateway.lookUp(order(null), LookupWay.LIST_BY_PAYMENT).outcome();
         server.close();
 
         assertThat(List.of(sent, lookedUp))
@@ -145,7 +145,7 @@ class StripeGatewayTest {
     void a_refund_whose_id_is_known_is_asked_for_by_it() throws IOException {
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
             assertThat(gateway(server.address())
-                            .lookUp(known("re_1"), Way.PROVIDER_ID)
+                            .lookUp(known("re_1"), LookupWay.PROVIDER_ID)
                             .outcome())
                     .isEqualTo(new Succeeded("re_1"));
             assertThat(server.requests()).singleElement().asString().startsWith("GET /v1/refunds/re_1 HTTP/1.1\r\n");
@@ -157,7 +157,7 @@ class StripeGatewayTest {
         String others = refund("succeeded").replace("re_1", "re_9").replace(PROVIDER_KEY.value(), "anothers");
         try (RawServer server = new RawServer(answering(200, page(true, others)))) {
             assertThat(gateway(server.address())
-                            .lookUp(order(null), Way.LIST_BY_PAYMENT)
+                            .lookUp(order(null), LookupWay.LIST_BY_PAYMENT)
                             .outcome())
                     .isEqualTo(new Unknown("list_too_long"));
             assertThat(server.requests()).hasSize(2);
@@ -174,7 +174,7 @@ class StripeGatewayTest {
         refunds[99] = refund("succeeded").replace("re_1", "re_2");
         try (RawServer server = new RawServer(answering(200, page(false, refunds)))) {
             assertThat(gateway(server.address())
-                            .lookUp(order(null), Way.LIST_BY_PAYMENT)
+                            .lookUp(order(null), LookupWay.LIST_BY_PAYMENT)
                             .outcome())
                     .isEqualTo(new Succeeded("re_2"));
         }
@@ -208,10 +208,10 @@ class StripeGatewayTest {
     @ParameterizedTest
     @ValueSource(strings = {"../charges/ch_1", "..", "re_1?expand=charge", "re_1&charge=ch_2", "re_1#", "re%2f1"})
     void refund_id_that_would_change_an_address_is_neither_read_nor_asked_for(String id) throws IOException {
-        assertThat(StripeBody.of(refund("succeeded").replace("re_1", id)).entry())
+        assertThat(StripeBody.parse(refund("succeeded").replace("re_1", id)).entry())
                 .isNull();
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
-            gateway(server.address()).lookUp(StripeOrders.known(id), Way.PROVIDER_ID);
+            gateway(server.address()).lookUp(StripeOrders.known(id), LookupWay.PROVIDER_ID);
             gateway(server.address()).find(id);
             assertThat(server.requests()).isEmpty();
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
@@ -80,7 +80,7 @@ class StripeMockTest {
         CallOrder order = order("ch_1", new Money(1500, "USD"), null);
 
         assertThat(gateway.findPayment("ch_1").providerPaymentId()).isEqualTo("ch_1");
-        assertThat(gateway.lookUp(order, Way.LIST_BY_PAYMENT).reply().payload()).contains("\"object\":\"list\"");
+        assertThat(gateway.lookUp(order, LookupWay.LIST_BY_PAYMENT).reply().payload()).contains("\"object\":\"list\"");
         assertThat(gateway.send(order("ch_1", order.amount(), gateway.render(order)))
                         .outcome())
                 .isInstanceOf(Succeeded.class);
@@ -90,14 +90,14 @@ class StripeMockTest {
     void a_payment_is_read() {
         assertThat(gateway.readPayment(StripeOrders.query(new Money(1500, "USD"), 0L))
                         .read())
-                .isInstanceOf(PaymentRead.Shown.class);
+                .isInstanceOf(PaymentRead.Described.class);
     }
 
     @Test
     void its_lists_and_refunds_are_read_and_are_not_ours() {
-        assertThat(gateway.lookUp(StripeOrders.known("re_1"), Way.PROVIDER_ID).outcome())
+        assertThat(gateway.lookUp(StripeOrders.known("re_1"), LookupWay.PROVIDER_ID).outcome())
                 .isInstanceOf(Mismatch.class);
-        assertThat(gateway.lookUp(order(null), Way.LIST_BY_PAYMENT).reply().payload())
+        assertThat(gateway.lookUp(order(null), LookupWay.LIST_BY_PAYMENT).reply().payload())
                 .contains("\"object\":\"list\"");
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class StripeOrders {
 
     static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
-    static final ProviderKey PROVIDER_KEY = ProviderKey.of(KEY, ProviderKey.MAX_LENGTH);
+    static final ProviderKey PROVIDER_KEY = ProviderKey.derive(KEY, ProviderKey.MAX_LENGTH);
 
     /** Shortly before {@link #refund} was created. */
     static final Instant ACCEPTED_AT = Instant.ofEpochSecond(1_699_999_999);
@@ -28,7 +28,7 @@ final class StripeOrders {
 
     static ProviderGateway gateway(URI address) {
         return new StripeGateway(new ProviderSettings(
-                address, "acct_1/test", StripeContract.USUAL, List.of(), Map.of("api-key", "sk_test_secret")));
+                address, "acct_1/test", StripeContract.DEFAULT, List.of(), Map.of("api-key", "sk_test_secret")));
     }
 
     static CallOrder order(@Nullable String sentRequest) {

@@ -10,8 +10,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.PaymentRead.Refunds;
-import dev.refundfence.provider.PaymentRead.Shown;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.PaymentRead.Described;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -35,7 +35,7 @@ class StripePaymentsTest extends ScriptedPayment {
             "amount":9000,"amount_captured":9000,"amount_refunded":0,"disputed":false}""";
         var query = new PaymentQuery("stripe", "acct_1/test", "py_1", new Money(1500, "EUR"), null, 0L);
 
-        assertThat(shown(StripePayments.read(query, 2, answering(charge))).unsupported())
+        assertThat(shown(StripePayments.read(query, 2, answering(charge))).unsupportedReason())
                 .contains("platform");
     }
 
@@ -69,9 +69,9 @@ class StripePaymentsTest extends ScriptedPayment {
                 ? page(false, byHand("500"), byHand("400").replace("succeeded", "failed"))
                 : page(false, byHand("500"));
 
-        Shown shown = shown(read(known, intent(9000, 500, false), list, intent(9000, 1000, false)));
+        Described shown = shown(read(known, intent(9000, 500, false), list, intent(9000, 1000, false)));
 
-        assertThat(shown.refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown.coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
         assertThat(shown.hint().refunded()).isEqualTo(new Money(1000, "EUR"));
     }
 
@@ -84,7 +84,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
         PaymentResult result = read(-1, intent, page(false, byHand("500")), intent(9000, 300, false), later);
 
-        assertThat(shown(result).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(result).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
         assertThat(result.refunds()).hasSize(reported);
         assertThat(result.refunds().getLast().refund().status()).isEqualTo(Status.FAILED);
     }
@@ -101,25 +101,25 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_list_that_lacks_a_refund_of_our_books_explains_no_lower_total() {
-        assertThat(shown(read(500, intent(9000, 0, false), page(false))).refunds())
-                .isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(read(500, intent(9000, 0, false), page(false))).coverage())
+                .isEqualTo(RefundCoverage.UNEXPLAINED);
         assertThat(shown(read(500, intent(25000, 16000, false), page(false, byHand("16000"))))
-                        .refunds())
-                .isEqualTo(Refunds.UNEXPLAINED);
+                        .coverage())
+                .isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
     void a_list_that_is_too_long_is_enough_if_the_total_agrees_with_our_books() {
         String[] replies = {intent(9000, 900, false), page(true, byHand("100")), page(true, byHand("200"))};
 
-        assertThat(shown(read(900, replies)).refunds()).isEqualTo(Refunds.EXPLAINED);
-        assertThat(shown(read(800, replies)).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(read(900, replies)).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
+        assertThat(shown(read(800, replies)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
     void a_payment_without_refunds_takes_one_request() {
         assertThat(read(0, intent(9000, 0, false)).read())
-                .isEqualTo(new Shown(new Money(9000, "EUR"), null, false, Refunds.EXPLAINED));
+                .isEqualTo(new Described(new Money(9000, "EUR"), null, false, RefundCoverage.EXPLAINED));
         assertThat(asked).containsExactly("/v1/payment_intents/pi_1?expand%5B%5D=latest_charge");
     }
 
@@ -167,14 +167,14 @@ class StripePaymentsTest extends ScriptedPayment {
             10000 | 1300  | 1000 300    | EXPLAINED   | 1000 300
             """)
     void another_total_is_listed_without_the_released_rest_of_a_partial_capture(
-            long authorised, long refunded, String listed, Refunds verdict, String reported) {
+            long authorised, long refunded, String listed, RefundCoverage verdict, String reported) {
         String[] refunds =
                 Stream.of(listed.split(" ")).map(StripePaymentsTest::byHand).toArray(String[]::new);
 
         PaymentResult result = read(0, intent(authorised, refunded, false), page(false, refunds));
 
-        assertThat(shown(result).refunds()).isEqualTo(verdict);
-        assertThat(shown(result).hint() != null).isEqualTo(verdict == Refunds.UNEXPLAINED);
+        assertThat(shown(result).coverage()).isEqualTo(verdict);
+        assertThat(shown(result).hint() != null).isEqualTo(verdict == RefundCoverage.UNEXPLAINED);
         assertThat(String.join(
                         " ",
                         result.refunds().stream()
@@ -189,7 +189,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
         PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
 
-        assertThat(shown(result).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(result).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
         assertThat(result.refunds()).isEmpty();
     }
 
@@ -201,14 +201,14 @@ class StripePaymentsTest extends ScriptedPayment {
         ", EXPLAINED, 1, SUCCEEDED"
     })
     void the_balance_transaction_tells_a_released_rest_from_a_refund(
-            String category, Refunds verdict, int reported, Status status) {
+            String category, RefundCoverage verdict, int reported, Status status) {
         String refund = "{\"balance_transaction\":\"txn_1\"," + byHand("1500").substring(1);
         String transaction = category == null ? null : "{\"reporting_category\":\"" + category + "\"}";
         String intent = intent(10500, 1500, false);
 
         PaymentResult result = read(0, intent, page(false, refund), transaction);
 
-        assertThat(shown(result).refunds()).isEqualTo(verdict);
+        assertThat(shown(result).coverage()).isEqualTo(verdict);
         assertThat(result.refunds()).hasSize(reported);
         assertThat(asked).contains("/v1/balance_transactions/txn_1");
         assertThat(found(refund, intent, page(false, refund), transaction)).isEqualTo(status);
@@ -318,16 +318,16 @@ class StripePaymentsTest extends ScriptedPayment {
         String[] bodies = {intent(11000, 2000, false), page(false, byHand("2000"))};
         var transfer = new PaymentQuery("stripe", "acct_1/test", "pi_1", new Money(1500, "EUR"), null, null);
 
-        assertThat(shown(StripePayments.read(transfer, 2, answering(bodies))).refunds())
-                .isEqualTo(Refunds.UNEXPLAINED);
-        assertThat(shown(read(0, bodies)).refunds()).isEqualTo(Refunds.EXPLAINED);
+        assertThat(shown(StripePayments.read(transfer, 2, answering(bodies))).coverage())
+                .isEqualTo(RefundCoverage.UNEXPLAINED);
+        assertThat(shown(read(0, bodies)).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
     }
 
     @Test
     void a_list_without_an_end_explains_nothing_but_its_refunds_are_reported() {
         PaymentResult result = read(0, intent(9000, 3, false), page(true, byHand("1")), page(true, byHand("2")));
 
-        assertThat(shown(result).refunds()).isEqualTo(Refunds.UNEXPLAINED);
+        assertThat(shown(result).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
         assertThat(result.refunds()).map(ProviderEvent::id).containsExactly("re_1", "re_2");
         assertThat(asked.getLast()).isEqualTo("/v1/refunds?payment_intent=pi_1&limit=100&starting_after=re_1");
     }
@@ -335,8 +335,8 @@ class StripePaymentsTest extends ScriptedPayment {
     @Test
     void a_listed_refund_with_the_key_that_is_about_to_be_sent_is_noticed() {
         assertThat(shown(read(0, intent(9000, 1500, false), page(false, StripeOrders.refund("succeeded"))))
-                        .refunds())
-                .isEqualTo(Refunds.INCLUDE_THIS_ONE);
+                        .coverage())
+                .isEqualTo(RefundCoverage.CONTAINS_THIS_REFUND);
     }
 
     @ParameterizedTest

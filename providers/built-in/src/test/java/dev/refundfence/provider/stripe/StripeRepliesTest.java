@@ -31,12 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StripeRepliesTest {
 
     private static ProviderOutcome sent(int status, String body) {
-        return StripeReplies.toSend(order(null), new Replied(status, Map.of(), body))
+        return StripeReplies.sendResult(order(null), new Replied(status, Map.of(), body))
                 .outcome();
     }
 
     private static ProviderOutcome lookedUp(int status, String body) {
-        return StripeReplies.toLookUp(order(null), new Replied(status, Map.of(), body))
+        return StripeReplies.lookUpResult(order(null), new Replied(status, Map.of(), body))
                 .outcome();
     }
 
@@ -59,7 +59,7 @@ class StripeRepliesTest {
             "next_action":{"type":"display_details","display_details":{"expires_at":1800000000,\
             "email_sent":{"email_sent_to":"private@example.org"}}},"created"\
             """);
-        ProviderResult result = StripeReplies.toSend(order(null), new Replied(200, Map.of(), body));
+        ProviderResult result = StripeReplies.sendResult(order(null), new Replied(200, Map.of(), body));
 
         assertThat(result.outcome())
                 .isEqualTo(new Pending("re_1", "waits for the customer's bank details until 2027-01-15T08:00:00Z"));
@@ -84,7 +84,7 @@ class StripeRepliesTest {
     void a_refusal_that_says_that_money_has_left_is_a_hint(int status, String code, String message, boolean hint) {
         String body = error("invalid_request_error", code, "").replace("private", message);
 
-        assertThat(StripeReplies.toSend(order(null), new Replied(status, Map.of(), body))
+        assertThat(StripeReplies.sendResult(order(null), new Replied(status, Map.of(), body))
                         .reply()
                         .hint())
                 .isEqualTo(hint ? new PaymentHint(List.of("pi_1"), null) : null);
@@ -95,7 +95,7 @@ class StripeRepliesTest {
     void a_failure_because_of_a_dispute_is_a_hint(String reason, boolean hint) {
         Replied failed = new Replied(200, Map.of(), StripeOrders.failed(reason));
 
-        assertThat(StripeReplies.toLookUp(order(null), failed).reply().hint())
+        assertThat(StripeReplies.lookUpResult(order(null), failed).reply().hint())
                 .isEqualTo(hint ? new PaymentHint(List.of("pi_1", "ch_1"), null) : null);
     }
 
@@ -162,7 +162,7 @@ class StripeRepliesTest {
         Replied limited =
                 new Replied(429, Map.of("retry-after", "7"), error("invalid_request_error", "rate_limit", ""));
 
-        assertThat(StripeReplies.toSend(order(null), limited).outcome())
+        assertThat(StripeReplies.sendResult(order(null), limited).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
         assertThat(sent(401, error("invalid_request_error", "api_key_expired", "")))
                 .isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
@@ -201,8 +201,8 @@ class StripeRepliesTest {
 
     @Test
     void evidence_names_the_refund_and_has_no_personal_data() {
-        ProviderResult done = StripeReplies.toSend(order(null), new Replied(200, Map.of(), refund("succeeded")));
-        ProviderResult refused = StripeReplies.toSend(
+        ProviderResult done = StripeReplies.sendResult(order(null), new Replied(200, Map.of(), refund("succeeded")));
+        ProviderResult refused = StripeReplies.sendResult(
                 order(null), new Replied(400, Map.of(), error("invalid_request_error", "charge_disputed", "charge")));
 
         assertThat(done.reply().amount()).isEqualTo(new Money(1500, "EUR"));

@@ -3,7 +3,7 @@ package dev.refundfence.provider.stripe;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 
 import com.stripe.net.Webhook;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
@@ -44,12 +44,12 @@ class StripeSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction found(Way way, RefundCase reported) {
-        return way == Way.PROVIDER_ID ? reply(reported) : answering(200, StripeOrders.page(false, refund(reported)));
+    protected Reaction found(LookupWay way, RefundCase reported) {
+        return way == LookupWay.PROVIDER_ID ? reply(reported) : answering(200, StripeOrders.page(false, refund(reported)));
     }
 
     @Override
-    protected Reaction nothing(Way way) {
+    protected Reaction notFound(LookupWay way) {
         return answering(200, StripeOrders.page(false));
     }
 
@@ -90,7 +90,7 @@ class StripeSuiteTest extends ProviderSuite {
     }
 
     private static String refund(RefundCase reported) {
-        String done = StripeOrders.refund("succeeded").replace("private", PRIVATE);
+        String done = StripeOrders.refund("succeeded").replace("private", PERSONAL_DATA);
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("succeeded", "pending");

@@ -109,7 +109,7 @@ class StripeWebhooksTest {
         String thin = "{\"id\":\"evt_1\",\"type\":\"%s\",\"related_object\":{\"id\":\"%s\"}}".formatted(type, object);
 
         assertThat(event(thin).reply().payload().equals(thin)).isEqualTo(isStoredWhole);
-        assertThat(event(thin).about().providerRefundId()).isEqualTo(isStoredWhole ? null : object);
+        assertThat(event(thin).refundRef().providerRefundId()).isEqualTo(isStoredWhole ? null : object);
     }
 
     @Test
@@ -123,9 +123,9 @@ class StripeWebhooksTest {
         ProviderEvent event = event(body(type, refund("succeeded")));
 
         assertThat(event.id()).isEqualTo("evt_1");
-        assertThat(event.about()).isEqualTo(new ProviderEvent.About(PROVIDER_KEY.value(), "re_1"));
-        assertThat(event.meaning().apply(order(null))).isEqualTo(new Succeeded("re_1"));
-        assertThat(event(body(type, refund("failed"))).meaning().apply(order(null)))
+        assertThat(event.refundRef()).isEqualTo(new ProviderEvent.RefundRef(PROVIDER_KEY.value(), "re_1"));
+        assertThat(event.outcomeFor().apply(order(null))).isEqualTo(new Succeeded("re_1"));
+        assertThat(event(body(type, refund("failed"))).outcomeFor().apply(order(null)))
                 .isEqualTo(new Failed("re_1", "failed"));
     }
 
@@ -149,7 +149,7 @@ class StripeWebhooksTest {
     void a_refunded_charge_reports_its_newest_refund_if_it_names_any() {
         String charge = "{\"object\":\"charge\",\"id\":\"ch_1\",\"refunds\":{\"data\":[" + refund("succeeded") + "]}}";
 
-        assertThat(event(body("charge.refunded", charge)).about().providerRefundId())
+        assertThat(event(body("charge.refunded", charge)).refundRef().providerRefundId())
                 .isEqualTo("re_1");
     }
 
@@ -222,7 +222,7 @@ class StripeWebhooksTest {
     void a_refund_that_was_made_by_hand_is_reported_by_its_id_alone() {
         String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
 
-        assertThat(event(body("refund.created", byHand)).about()).isEqualTo(new ProviderEvent.About(null, "re_1"));
+        assertThat(event(body("refund.created", byHand)).refundRef()).isEqualTo(new ProviderEvent.RefundRef(null, "re_1"));
     }
 
     @ParameterizedTest
@@ -232,8 +232,8 @@ class StripeWebhooksTest {
         ProviderEvent event = event(text);
 
         assertThat(event.id()).isNotEmpty();
-        assertThat(event.about()).isEqualTo(ProviderEvent.About.NONE);
-        assertThat(event.meaning().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
+        assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
+        assertThat(event.outcomeFor().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
     }
 
     @Test

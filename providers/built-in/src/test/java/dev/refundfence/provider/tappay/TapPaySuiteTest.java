@@ -41,7 +41,7 @@ class TapPaySuiteTest extends ProviderSuite {
         String done = """
             {"status":0,"msg":"Success","refund_id":"DR20260102gHiJkL","refund_amount":1500,"currency":"TWD",
             "is_captured":true,"bank_result_msg":"For %s"}
-            """.formatted(PRIVATE);
+            """.formatted(PERSONAL_DATA);
         return switch (reported) {
             case DONE -> answering(200, done);
             case IN_A_NEW_STATE -> answering(200, done.replace("\"status\":0", "\"status\":777"));
@@ -63,6 +63,6 @@ class TapPaySuiteTest extends ProviderSuite {
         return answering(200, """
             {"status":2,"msg":"End of list","trade_records":[{"rec_trade_id":"%s","merchant_id":"suite_CTBC","currency":"TWD",
             "original_amount":1500,"amount":0,"refunded_amount":1500,"record_status":3,"is_captured":true,"cardholder":{"name":"%s"}}]}
-            """.formatted(paymentId(), PRIVATE));
+            """.formatted(paymentId(), PERSONAL_DATA));
     }
 }

@@ -19,7 +19,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.Sending;
+import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
@@ -77,7 +77,7 @@ class TapPayTest {
         assertThat(result.outcome()).isEqualTo(new Succeeded("DR0"));
         assertThat(result.reply().amount()).isEqualTo(TWENTY);
         assertThat(tapPay.moved(PAYMENT)).containsExactly(2_000L);
-        assertThat(((PaymentRead.Shown) account.read(PAYMENT, PAID)).captured()).isEqualTo(PAID);
+        assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured()).isEqualTo(PAID);
         assertThat(total().minor()).isEqualTo(2_000);
         assertThat(total().listed()).isEmpty();
     }
@@ -86,7 +86,7 @@ class TapPayTest {
     void cents_other_currencies_and_other_ids_are_refused() {
         assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(1_550, "TWD")));
         assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(1_500, "USD")));
-        assertThat(TestAccount.currencies().stream().filter(account.gateway()::takes))
+        assertThat(TestAccount.currencies().stream().filter(account.gateway()::supportsCurrency))
                 .containsExactly("TWD");
         for (String id : List.of("", "order-1", "D".repeat(21), "D1\"")) {
             assertThatIllegalArgumentException()
@@ -125,15 +125,15 @@ class TapPayTest {
 
     @Test
     void a_lost_reply_shows_late_in_the_total() {
-        tapPay.takeTime(Duration.ZERO, Duration.ofHours(1));
+        tapPay.setDelays(Duration.ZERO, Duration.ofHours(1));
         tapPay.injectFaults(PAYMENT, StandIn.Fault.REPLY_IS_LOST);
 
         assertThat(send(TWENTY)).isInstanceOf(Unknown.class);
         assertThat(total().minor()).isZero();
-        tapPay.passTime(Duration.ofHours(2));
+        tapPay.advanceClock(Duration.ofHours(2));
 
         assertThat(total().minor()).isEqualTo(2_000);
-        tapPay.giveBack(PAYMENT);
+        tapPay.returnRefunds(PAYMENT);
         assertThat(total().minor()).isZero();
     }
 
@@ -143,7 +143,7 @@ class TapPayTest {
 
         assertThat(send(TWENTY)).isEqualTo(new Mismatch("amount 21.00 TWD (DR0)"));
         assertThat(send(PAID)).isEqualTo(unclear("10051"));
-        tapPay.refundByHand(PAYMENT, 148_000);
+        tapPay.refundInDashboard(PAYMENT, 148_000);
         assertThat(send(TWENTY)).isEqualTo(unclear("10050"));
         assertThat(total().capture()).isEqualTo(Capture.DONE);
     }
@@ -155,7 +155,7 @@ class TapPayTest {
         assertThat(reason(with("merchant-id", "another_ESUN").read(PAYMENT, PAID)))
                 .isEqualTo(StopReason.PAYMENT_NOT_FOUND);
         assertThat(reason(account.read("D2", PAID))).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
-        tapPay.commit(StandIn.Breach.REFUSES_CREDENTIALS);
+        tapPay.violate(StandIn.ContractViolation.REFUSES_CREDENTIALS);
         assertThat(send(TWENTY)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
 
@@ -184,7 +184,7 @@ class TapPayTest {
     void numbers_may_be_strings_and_a_refund_need_not_name_its_currency() throws IOException {
         assertThat(sent(200, quotingNumbers(ACCEPTED)).outcome()).isEqualTo(new Succeeded("DR7"));
         assertThat(sent(200, ACCEPTED.replace("currency", "other")).outcome()).isEqualTo(new Succeeded("DR7"));
-        assertThat(((PaymentRead.Shown) read(quotingNumbers(PARTLY_REFUNDED)))
+        assertThat(((PaymentRead.Described) read(quotingNumbers(PARTLY_REFUNDED)))
                         .total()
                         .minor())
                 .isEqualTo(2_000);
@@ -222,7 +222,7 @@ class TapPayTest {
         "5, false, 0, ENDED"
     })
     void a_status_tells_the_capture(int status, boolean captured, int refunded, Capture capture) throws IOException {
-        RefundedTotal total = ((PaymentRead.Shown) read(page(status, captured, refunded))).total();
+        RefundedTotal total = ((PaymentRead.Described) read(page(status, captured, refunded))).total();
 
         assertThat(total.capture()).isEqualTo(capture);
         assertThat(total.minor()).isEqualTo(refunded * 100L);
@@ -284,9 +284,9 @@ class TapPayTest {
     })
     void the_account_names_the_merchant_and_the_mode(URI address, String mode, String otherMode) {
         assertThat(type.isTest(settings(address, "standIn_CTBC/" + mode))).isEqualTo(mode.equals("test"));
-        assertThat(type.faults(settings(address, "standIn_CTBC/" + mode))).isEmpty();
+        assertThat(type.validate(settings(address, "standIn_CTBC/" + mode))).isEmpty();
         for (String wrong : List.of("standIn_CTBC/" + otherMode, "another_ESUN/" + mode, ProviderSettings.NO_ACCOUNT)) {
-            assertThat(type.faults(settings(address, wrong)))
+            assertThat(type.validate(settings(address, wrong)))
                     .singleElement()
                     .asString()
                     .startsWith("account must");
@@ -328,12 +328,12 @@ class TapPayTest {
 
     private ProviderOutcome send(CallOrder order, int refusedBefore) {
         return account.gateway()
-                .send(order, new Sending(Instant.EPOCH, refusedBefore))
+                .send(order, new SendContext(Instant.EPOCH, refusedBefore))
                 .outcome();
     }
 
     private RefundedTotal total() {
-        return ((PaymentRead.Shown) account.read(PAYMENT, PAID)).total();
+        return ((PaymentRead.Described) account.read(PAYMENT, PAID)).total();
     }
 
     private ProviderResult sent(int status, String reply) throws IOException {

@@ -6,7 +6,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Scope;
 import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
@@ -18,13 +18,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One provider's messages for the cases that {@link ProviderSuite} tests. Every message about a refund must also carry {@link #PRIVATE} in
+ * One provider's messages for the cases that {@link ProviderSuite} tests. Every message about a refund must also carry {@link #PERSONAL_DATA} in
  * a field that the provider really has. Override the methods about look-ups and webhooks only if it has them.
  */
 public abstract class ProviderFixture {
 
     /** Stands for personal data, such as a customer's name, address or balance. */
-    protected static final String PRIVATE = "Ms Private";
+    protected static final String PERSONAL_DATA = "Ms Private";
 
     /** What a message reports about our refund. */
     public enum RefundCase {
@@ -124,17 +124,17 @@ public abstract class ProviderFixture {
     protected void prepare(ProviderGateway gateway) {}
 
     /** The reply to a look-up in one of the contract's ways. */
-    protected Reaction found(Way way, RefundCase reported) {
+    protected Reaction found(LookupWay way, RefundCase reported) {
         throw new AssertionError("the contract promises a look-up by " + way + ": override found");
     }
 
     /** The reply to {@link ProviderGateway#find} for our refund, once it is done. */
     protected Reaction foundWithoutPayment() {
-        return found(Way.PROVIDER_ID, RefundCase.DONE);
+        return found(LookupWay.PROVIDER_ID, RefundCase.DONE);
     }
 
     /** The reply to a look-up if the provider has no such refund. */
-    protected Reaction nothing(Way way) {
+    protected Reaction notFound(LookupWay way) {
         throw new AssertionError("the contract promises a look-up by " + way + ": override nothing");
     }
 

@@ -2,7 +2,7 @@ package dev.refundfence.provider.testkit;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
-import static dev.refundfence.provider.testkit.RawServer.silence;
+import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +10,7 @@ import dev.refundfence.provider.CallOrder;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.Way;
+import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -28,7 +28,7 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.UnreadPaymentException;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
 import java.io.IOException;
@@ -79,7 +79,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         cases.put("it implements what its contract promises", this::checkOverrides);
         addSends(cases);
         addCalls(cases, "a send", ProviderGateway::send, this::reply);
-        if (type().contract().goesByDifference()) {
+        if (type().contract().looksUpByDifference()) {
             cases.put("a read shows the payment's refunded total", this::checkTotal);
         } else {
             type().contract().lookup().ways().forEach(way -> addLookUps(cases, way));
@@ -92,7 +92,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             cases.put("an unreadable reply neither finds a payment nor denies it", this::checkUnreadableFind);
             cases.put("a malformed payment id is refused without a request", this::checkMalformedFind);
         }
-        if (webhookSecret() != null || type().contract().terms().webhookIsProof()) {
+        if (webhookSecret() != null || type().contract().capabilities().webhookIsProof()) {
             addWebhooks(cases);
         }
         return cases.entrySet().stream()
@@ -101,8 +101,8 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void checkSettings() {
-        assertThat(type().faults(settings(UNREACHABLE, LONG_TIMEOUT))).isEmpty();
-        assertThat(type().faults(new ProviderSettings(UNREACHABLE, account(), type().contract(), List.of(), Map.of())))
+        assertThat(type().validate(settings(UNREACHABLE, LONG_TIMEOUT))).isEmpty();
+        assertThat(type().validate(new ProviderSettings(UNREACHABLE, account(), type().contract(), List.of(), Map.of())))
                 .isNotEmpty();
     }
 
@@ -116,7 +116,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         ProviderContract contract = type().contract();
         assertThat(reply(RefundCase.DONE) != null
                         || !contract.lookup().ways().isEmpty()
-                        || contract.terms().webhookIsProof())
+                        || contract.capabilities().webhookIsProof())
                 .as("by a reply, a look-up or a webhook that is proof")
                 .isTrue();
     }
@@ -126,11 +126,11 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkOverrides() throws NoSuchMethodException {
         Class<?> adapter = gateway(UNREACHABLE, LONG_TIMEOUT).getClass();
         ProviderContract contract = type().contract();
-        assertThat(contract.terms().readsPayment()
+        assertThat(contract.capabilities().readsPayment()
                         && adapter.getMethod("readPayment", PaymentQuery.class).isDefault())
                 .as("readPayment is missing")
                 .isFalse();
-        assertThat(contract.lookup().ways().contains(Way.PROVIDER_ID)
+        assertThat(contract.lookup().ways().contains(LookupWay.PROVIDER_ID)
                         && adapter.getMethod("find", String.class).isDefault())
                 .as("find is missing")
                 .isFalse();
@@ -186,17 +186,17 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void addLookUps(Map<String, Executable> cases, Way way) {
+    private void addLookUps(Map<String, Executable> cases, LookupWay way) {
         String name = "a look-up by " + way;
         Call lookUp =
-                (gateway, order) -> gateway.lookUp(way == Way.PROVIDER_ID ? rendered(gateway, refundId()) : order, way);
+                (gateway, order) -> gateway.lookUp(way == LookupWay.PROVIDER_ID ? rendered(gateway, refundId()) : order, way);
         addCalls(cases, name, lookUp, reported -> found(way, reported));
-        if (way == Way.PROVIDER_ID) {
+        if (way == LookupWay.PROVIDER_ID) {
             cases.put("any refund is found by its id, and by no other", this::checkFind);
         } else {
             cases.put(
                     name + " that finds nothing says so",
-                    () -> assertThat(exchange(lookUp, nothing(way), LONG_TIMEOUT).outcome())
+                    () -> assertThat(exchange(lookUp, notFound(way), LONG_TIMEOUT).outcome())
                             .isInstanceOf(NotFound.class));
         }
     }
@@ -256,7 +256,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .anyMatch(method -> method.getName().equals("findPayment") && !method.isDefault());
     }
 
-    private void checkFoundPayment() throws IOException, UnreadPaymentException {
+    private void checkFoundPayment() throws IOException, PaymentReadException {
         Reaction[] replies = payment().toArray(Reaction[]::new);
         try (RawServer forFind = new RawServer(sideReplies(), replies);
                 RawServer forRead = new RawServer(sideReplies(), replies)) {
@@ -264,7 +264,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                     .isEqualTo(new ProviderGateway.FoundPayment(paymentId(), amount()));
             assertThat(gateway(forRead.address(), LONG_TIMEOUT).readPayment(query()).read())
                     .isInstanceOfSatisfying(
-                            PaymentRead.Shown.class,
+                            PaymentRead.Described.class,
                             shown -> assertThat(shown.captured()).isEqualTo(amount()));
         }
     }
@@ -276,7 +276,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             try (RawServer server = new RawServer(others, unreadable)) {
                 assertThatThrownBy(() -> gateway(server.address(), LONG_TIMEOUT).findPayment(paymentId()))
                         .isInstanceOfSatisfying(
-                                UnreadPaymentException.class,
+                                PaymentReadException.class,
                                 unread -> assertThat(unread.notSent().reason())
                                         .isNotEqualTo(StopReason.PAYMENT_NOT_FOUND));
             }
@@ -292,12 +292,12 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkTotal() throws IOException {
         try (RawServer server = new RawServer(sideReplies(), whollyRefunded())) {
-            var shown = (PaymentRead.Shown)
+            var shown = (PaymentRead.Described)
                     gateway(server.address(), LONG_TIMEOUT).readPayment(query()).read();
             RefundedTotal total = Objects.requireNonNull(shown.total());
             assertThat(List.of(shown.captured().minor(), total.minor())).containsOnly(amount().minor());
             assertThat(total.evidence())
-                    .doesNotContain(PRIVATE)
+                    .doesNotContain(PERSONAL_DATA)
                     .doesNotContain(credentials().values());
         }
     }
@@ -308,9 +308,9 @@ public abstract class ProviderSuite extends ProviderFixture {
                 ProviderEvent event = readAuthenticEvent(event(reported));
                 // An unreadable webhook is stored whole, with its personal data, so its payload is not checked.
                 Reply evidence = event.isUnreadable() ? new Reply("", null, "") : event.reply();
-                check(reported, event.meaning().apply(order()), evidence);
+                check(reported, event.outcomeFor().apply(order()), evidence);
                 if (reported == RefundCase.DONE) {
-                    assertThat(event.about().providerKey())
+                    assertThat(event.refundRef().providerKey())
                             .isEqualTo(order().providerKey().value());
                 }
             });
@@ -334,7 +334,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                     ProviderEvent event = readAuthenticEvent(body);
                     assertThat(event.id()).isNotEmpty();
                     assertThat(event.reply().payload()).isEqualTo(body);
-                    assertThat(event.meaning().apply(order())).isInstanceOf(Unknown.class);
+                    assertThat(event.outcomeFor().apply(order())).isInstanceOf(Unknown.class);
                 }
             }
         });
@@ -352,7 +352,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                         });
         assertThat(Objects.requireNonNull(evidence, "the reply must be kept as evidence")
                         .payload())
-                .doesNotContain(PRIVATE)
+                .doesNotContain(PERSONAL_DATA)
                 .doesNotContain(credentials().values());
     }
 
@@ -361,7 +361,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .flatMap(body -> Stream.of(answering(200, body), answering(400, body)));
         Stream<Reaction> statuses = Stream.of(200, 302, 400, 404, 409, 422, 500, 503)
                 .map(status -> answering(status, "{}", "Location: /elsewhere"));
-        return Stream.concat(Stream.concat(bodies, statuses), Stream.of(silence()))
+        return Stream.concat(Stream.concat(bodies, statuses), Stream.of(closingWithoutReply()))
                 .toList();
     }
 
@@ -382,8 +382,8 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private WebhookMessage readWebhook(Map<String, List<String>> headers, String body) {
-        try (RawServer server = new RawServer(sideReplies(), silence())) {
-            return type().webhooks(settings(server.address(), LONG_TIMEOUT))
+        try (RawServer server = new RawServer(sideReplies(), closingWithoutReply())) {
+            return type().webhookReader(settings(server.address(), LONG_TIMEOUT))
                     .read(headers, body.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -427,7 +427,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private ProviderSettings settings(URI address, Duration readTimeout) {
-        ProviderContract contract = type().contract().with(new ProviderContract.Wire(LONG_TIMEOUT, readTimeout, 1));
+        ProviderContract contract = type().contract().with(new ProviderContract.HttpLimits(LONG_TIMEOUT, readTimeout, 1));
         return new ProviderSettings(
                 address, account(), contract, Stream.ofNullable(webhookSecret()).toList(), credentials());
     }

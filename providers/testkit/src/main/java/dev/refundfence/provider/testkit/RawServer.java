@@ -58,7 +58,7 @@ public final class RawServer implements AutoCloseable {
     }
 
     /** Closes the connection without a reply. */
-    public static Reaction silence() {
+    public static Reaction closingWithoutReply() {
         return (out, closing) -> false;
     }
 

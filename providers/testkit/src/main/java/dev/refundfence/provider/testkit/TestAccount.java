@@ -43,7 +43,7 @@ public final class TestAccount {
         this.settings = new ProviderSettings(
                 address,
                 values.getOrDefault("account", ProviderSettings.NO_ACCOUNT),
-                type.contract().with(new ProviderContract.Wire(TIMEOUT, TIMEOUT, 1)),
+                type.contract().with(new ProviderContract.HttpLimits(TIMEOUT, TIMEOUT, 1)),
                 Stream.ofNullable(values.get("webhook-secrets")).toList(),
                 values);
         this.gateway = type.open(settings);
@@ -86,10 +86,10 @@ public final class TestAccount {
     }
 
     /** Reads a webhook with a new reader, and returns the messages of a batch one by one. {@code headers}: by name in lower case. */
-    public List<WebhookMessage> hear(Map<String, String> headers, String body) {
+    public List<WebhookMessage> readWebhook(Map<String, String> headers, String body) {
         Map<String, List<String>> lists = new HashMap<>();
         headers.forEach((name, value) -> lists.put(name, List.of(value)));
-        WebhookMessage message = type.webhooks(settings).read(lists, body.getBytes(StandardCharsets.UTF_8));
+        WebhookMessage message = type.webhookReader(settings).read(lists, body.getBytes(StandardCharsets.UTF_8));
         return message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
     }
 

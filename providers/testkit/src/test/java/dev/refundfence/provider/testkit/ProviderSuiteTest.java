@@ -12,7 +12,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Terms;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -21,7 +21,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.ShownRefund;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookReader;
 import java.nio.charset.StandardCharsets;
@@ -38,9 +38,9 @@ import org.junit.jupiter.api.TestFactory;
 /** The kit with providers of other shapes than Stripe's, and with one that is wrong. */
 class ProviderSuiteTest {
 
-    private static final ProviderContract WEBHOOKS_ONLY = ProviderContract.SILENT
+    private static final ProviderContract WEBHOOKS_ONLY = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(Alphabet.UUID, 36, Duration.ofDays(7), Resend.REPLAYS_ACCEPTED))
-            .with(new Terms(true, true, Map.of()));
+            .with(new Capabilities(true, true, Map.of()));
 
     @TestFactory
     List<DynamicTest> a_provider_that_answers_only_by_webhook() {
@@ -49,12 +49,12 @@ class ProviderSuiteTest {
 
     @TestFactory
     List<DynamicTest> a_provider_without_keys_ids_or_look_ups() {
-        return new Toy(ProviderContract.SILENT, true).keeps_its_contract();
+        return new Toy(ProviderContract.NO_GUARANTEES, true).keeps_its_contract();
     }
 
     @Test
     void an_adapter_that_does_not_read_the_amount_fails() {
-        assertThat(new Toy(ProviderContract.SILENT, false).keeps_its_contract())
+        assertThat(new Toy(ProviderContract.NO_GUARANTEES, false).keeps_its_contract())
                 .filteredOn(test -> catchThrowable(test.getExecutable()::execute) != null)
                 .map(DynamicTest::getDisplayName)
                 .containsExactly("a send shows OTHER_AMOUNT");
@@ -62,7 +62,7 @@ class ProviderSuiteTest {
 
     @Test
     void an_adapter_that_promises_to_read_the_payment_and_does_not_fails() {
-        assertThat(new Toy(ProviderContract.SILENT.with(new Terms(false, true, Map.of(), true)), true)
+        assertThat(new Toy(ProviderContract.NO_GUARANTEES.with(new Capabilities(false, true, Map.of(), true)), true)
                         .keeps_its_contract())
                 .filteredOn(test -> catchThrowable(test.getExecutable()::execute) != null)
                 .map(DynamicTest::getDisplayName)
@@ -80,7 +80,7 @@ class ProviderSuiteTest {
         Toy(ProviderContract contract, boolean readsAmount) {
             this.contract = contract;
             this.readsAmount = readsAmount;
-            hasWebhooks = contract.terms().webhookIsProof();
+            hasWebhooks = contract.capabilities().webhookIsProof();
         }
 
         @Override
@@ -94,7 +94,7 @@ class ProviderSuiteTest {
         }
 
         @Override
-        public List<String> faults(ProviderSettings settings) {
+        public List<String> validate(ProviderSettings settings) {
             return settings.get("password").isEmpty() ? List.of("password is not set") : List.of();
         }
 
@@ -118,15 +118,15 @@ class ProviderSuiteTest {
 
                 @Override
                 public ProviderResult send(CallOrder order) {
-                    HttpResult http = settings.http(1_000)
+                    HttpResult http = settings.newHttpClient(1_000)
                             .exchange(
                                     settings.request("/"),
                                     "POST",
                                     order.sentRequest().getBytes(StandardCharsets.UTF_8));
-                    return ProviderResult.of(http, reply -> {
-                        ShownRefund refund = shown(reply.body());
+                    return ProviderResult.fromHttp(http, reply -> {
+                        ParsedRefund refund = shown(reply.body());
                         return refund != null
-                                ? refund.result(order, "")
+                                ? refund.toResult(order, "")
                                 : new ProviderResult(
                                         reply.body().equals("no")
                                                 ? new ProviderOutcome.Declined("no")
@@ -138,18 +138,18 @@ class ProviderSuiteTest {
         }
 
         @Override
-        public WebhookReader webhooks(ProviderSettings settings) {
+        public WebhookReader webhookReader(ProviderSettings settings) {
             return (headers, bytes) -> {
                 String body = new String(bytes, StandardCharsets.UTF_8);
-                ShownRefund refund = shown(body);
+                ParsedRefund refund = shown(body);
                 return headers.equals(signed(body, Instant.EPOCH))
                         ? new WebhookMessage.Authentic(
-                                refund == null ? ProviderEvent.unreadable("e", body) : refund.event("e", ""))
+                                refund == null ? ProviderEvent.unreadable("e", body) : refund.toEvent("e", ""))
                         : new WebhookMessage.Forged("signature");
             };
         }
 
-        private ShownRefund shown(String body) {
+        private ParsedRefund shown(String body) {
             Matcher line = LINE.matcher(body);
             if (!line.matches()) {
                 return null;
@@ -157,7 +157,7 @@ class ProviderSuiteTest {
             Status status = Map.of("done", Status.SUCCEEDED, "received", Status.PENDING, "ended", Status.FAILED)
                     .getOrDefault(line.group(1), Status.UNKNOWN);
             Money amount = new Money(readsAmount ? Long.parseLong(line.group(3)) : 1500, line.group(4));
-            return new ShownRefund(
+            return new ParsedRefund(
                     hasWebhooks ? "r1" : null,
                     hasWebhooks ? line.group(5) : null,
                     line.group(2),
@@ -203,7 +203,7 @@ class ProviderSuiteTest {
                         case OTHER_CURRENCY -> "done p1 1500 USD ";
                         case OTHER_PAYMENT -> "done p2 1500 EUR ";
                     }
-                    + order().providerKey() + " " + PRIVATE;
+                    + order().providerKey() + " " + PERSONAL_DATA;
         }
 
         @Override

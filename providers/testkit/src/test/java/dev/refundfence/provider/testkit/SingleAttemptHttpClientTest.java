@@ -3,7 +3,7 @@ package dev.refundfence.provider.testkit;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static dev.refundfence.provider.testkit.RawServer.closingAfter;
-import static dev.refundfence.provider.testkit.RawServer.silence;
+import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,9 +42,9 @@ class SingleAttemptHttpClientTest {
 
     private static SingleAttemptHttpClient client(Duration connectTimeout, Duration readTimeout) {
         ProviderContract contract =
-                ProviderContract.SILENT.with(new ProviderContract.Wire(connectTimeout, readTimeout, 1));
+                ProviderContract.NO_GUARANTEES.with(new ProviderContract.HttpLimits(connectTimeout, readTimeout, 1));
         return new ProviderSettings(URI.create("http://unused"), "unused", contract, List.of(), Map.of())
-                .http(SingleAttemptHttpClient.MAX_BODY_BYTES);
+                .newHttpClient(SingleAttemptHttpClient.MAX_BODY_BYTES);
     }
 
     private static HttpResult call(SingleAttemptHttpClient wire, URI address, String method) {
@@ -59,7 +59,7 @@ class SingleAttemptHttpClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"GET", "POST"})
     void a_server_that_accepts_and_closes_gets_one_request_on_a_fresh_connection(String method) throws Exception {
-        RawServer server = new RawServer(silence());
+        RawServer server = new RawServer(closingWithoutReply());
         HttpResult answer = call(client(LONG, LONG), server.address(), method);
         server.close();
 
@@ -70,7 +70,7 @@ class SingleAttemptHttpClientTest {
     @ParameterizedTest
     @ValueSource(strings = {"GET", "POST"})
     void a_server_that_accepts_and_closes_gets_one_request_on_a_reused_connection(String method) throws Exception {
-        RawServer server = new RawServer(answering(200, "first"), silence());
+        RawServer server = new RawServer(answering(200, "first"), closingWithoutReply());
         SingleAttemptHttpClient wire = client(LONG, LONG);
         call(wire, server.address(), method);
         HttpResult answer = call(wire, server.address(), method);
@@ -82,7 +82,7 @@ class SingleAttemptHttpClientTest {
 
     @Test
     void the_jdk_client_alone_would_ask_twice() throws Exception {
-        RawServer server = new RawServer(silence());
+        RawServer server = new RawServer(closingWithoutReply());
         HttpRequest request = HttpRequest.newBuilder(server.address()).GET().build();
         try (HttpClient client = HttpClient.newHttpClient()) {
             assertThatThrownBy(() -> client.send(request, BodyHandlers.ofString()))

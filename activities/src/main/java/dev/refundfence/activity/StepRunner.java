@@ -1,0 +1,42 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.workflow.contract.RefundActivities.FailureTypes;
+import io.temporal.activity.Activity;
+import io.temporal.failure.ApplicationFailure;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+/**
+ * Runs an activity with the refund's id in the log context, and maps database failures to Temporal failure types. Temporal then
+ * retries a database step, which is safe because each step is idempotent or fenced.
+ */
+final class StepRunner {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StepRunner.class);
+
+    private StepRunner() {}
+
+    @SuppressWarnings("try") // The resources only restore the log context.
+    static <T> T run(String step, Supplier<T> body) {
+        String workflowId = Activity.getExecutionContext().getInfo().getWorkflowId();
+        try (MDC.MDCCloseable workflow = MDC.putCloseable("refund", workflowId);
+                MDC.MDCCloseable name = MDC.putCloseable("step", step)) {
+            T result = body.get();
+            LOG.debug("{} answered {}", step, result);
+            return result;
+        } catch (CommitUnknownException e) {
+            throw failure(FailureTypes.COMMIT_UNKNOWN, step, e);
+        } catch (DatabaseFailedException e) {
+            throw failure(FailureTypes.DATABASE, step, e);
+        }
+    }
+
+    private static ApplicationFailure failure(String type, String step, RuntimeException cause) {
+        LOG.warn("step {} failed with {}: {}", step, type, cause.getMessage());
+        return ApplicationFailure.newFailureWithCause(step + ": " + cause.getMessage(), type, cause);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.refundfence.rules;
+
+import dev.refundfence.provider.ProviderContract;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A database failover or restore may have lost a send of this refund (docs/explanation/failover.md). The rules treat
+ * that like a send that began at {@code until} and got no answer. Times are the database's.
+ *
+ * @param from no lost send began earlier; null if that is unknown
+ * @param until no lost send began later
+ * @param needsOperatorDecision whether only operators can allow a send: the refund is so old that a cancel or a decision may be
+ *     lost too, or its payment's id was corrected, so that a look-up can miss a lost send
+ */
+public record FailoverDoubt(@Nullable Instant from, Instant until, boolean needsOperatorDecision) {
+
+    /** The time from which a look-up is sure to show a lost send. */
+    public Instant visibleFrom(ProviderContract contract) {
+        return until.plus(contract.sendVisibleWithin());
+    }
+
+    /** Whether sending is safe: no cancel or decision can be lost, and the provider still knows a lost send's key. */
+    boolean isCoveredByKey(ProviderContract contract, Instant now) {
+        return !needsOperatorDecision && from != null && now.isBefore(from.plus(contract.resendWindow()));
+    }
+}

@@ -1,0 +1,301 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.evidence.Origin;
+import dev.refundfence.store.payment.LockedOutflow;
+import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.PaymentReads;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies a provider's report in the transaction that stores it. The outflow (our record of the money that moved) is updated at once. An
+ * open refund does not change its outcome here: it becomes due, and the report stays unread until the next claim's write evaluates it.
+ */
+public final class EvidenceApplier {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EvidenceApplier.class);
+
+    private EvidenceApplier() {}
+
+    /** Marks a newly stored or matched observation as unread and makes its refund due, unless it cannot affect the refund's outcome. */
+    public static void onNewObservation(LockedRefund refund, Observation observation) {
+        if (!canAffectOutcome(refund, observation)) {
+            return;
+        }
+        markUnread(refund, observation);
+        if (refund.currentFence() != null) {
+            // A worker has claimed the refund, and its write will evaluate the observation.
+            return;
+        }
+        scheduleReconcile(refund, "new evidence may change the outcome");
+    }
+
+    /** Makes a look-up due for an open refund that no claim holds. That ends its review, unless the next claim finds the same cause. */
+    public static void scheduleReconcile(LockedRefund refund, String why) {
+        makeReconcileDue(refund);
+        if (refund.state() == RefundState.MANUAL_REVIEW) {
+            refund.row.setPendingReason(why);
+            Transitions.apply(refund, TransitionCause.REOPENED, Transitions.SYSTEM_ACTOR, "reconcile: " + why);
+        } else {
+            refund.update();
+        }
+    }
+
+    /**
+     * Applies a report to the outflow that it names.
+     *
+     * @param refund the refund that the report names; null if none
+     * @param outcome what the report means for that refund
+     */
+    public static LockedOutflow applyReport(
+            DSLContext sql,
+            @Nullable LockedRefund refund,
+            ReportedRefund reported,
+            Origin origin,
+            ProviderOutcome outcome) {
+        if (refund == null) {
+            LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds());
+        }
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, reported.providerRefundId());
+        boolean refusedAndPaid = refund != null && isRefusedAndPaid(refund, outflow, reported, outcome);
+        outflow.applyReport(reported, origin, refund == null ? null : refund.row);
+        saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
+        if (refund != null && origin.source().isRefutable() && reported.status() == ReportedRefund.Status.FAILED) {
+            hintThatBookedRefundFailed(refund, reported.providerRefundId(), origin);
+        }
+        if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
+            if (refusedAndPaid) {
+                PaymentReads.request(Objects.requireNonNull(refund).payment);
+            } else if (isPaidAfterItsFailure(outflow.row(), reported)) {
+                LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds())
+                        .forEach(PaymentReads::request);
+            }
+        }
+        return outflow;
+    }
+
+    /**
+     * Whether one report shows a provider's refund as paid, and another as refused for a cause such as a low balance. A refusal means that
+     * the money never left, so unlike a return it contradicts the success whatever their dates are.
+     */
+    private static boolean isRefusedAndPaid(
+            LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
+        ReportedRefund.Status proven = before.outflow().status().proven();
+        if (proven == ReportedRefund.Status.SUCCEEDED) {
+            return isRefusal(outcome);
+        }
+        return proven == ReportedRefund.Status.FAILED
+                && reported.status() == ReportedRefund.Status.SUCCEEDED
+                && refund.history().observations().stream()
+                        .filter(earlier -> reported.providerRefundId().equals(earlier.providerRefundId()))
+                        .anyMatch(earlier -> isRefusal(earlier.outcome()));
+    }
+
+    private static boolean isRefusal(ProviderOutcome outcome) {
+        return outcome instanceof Failed failed && failed.reviewReason() != null;
+    }
+
+    /** Whether a webhook reports a success that the provider dates after the failure which we have booked as final. */
+    private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund reported) {
+        return reported.status() == ReportedRefund.Status.SUCCEEDED
+                && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.FAILED
+                && reported.createdNoLaterThan() != null
+                && (row.getReversedAt() == null || reported.createdNoLaterThan().isAfter(row.getReversedAt()));
+    }
+
+    /**
+     * A settlement file may list returned money under a new id with our key. That is a hint that the refund's booked outflow has failed.
+     */
+    private static void hintThatBookedRefundFailed(LockedRefund refund, String returnId, Origin origin) {
+        String booked = refund.row.getProviderRefundId();
+        if (refund.state() == RefundState.SUCCEEDED
+                && booked != null
+                && !booked.equals(returnId)
+                && !refund.history().failedUnderEarlierKeys().contains(returnId)) {
+            var returned = new ReportedRefund(booked, List.of(), null, ReportedRefund.Status.FAILED);
+            applyReport(refund.sql, null, returned, origin, returned.outcome());
+        }
+    }
+
+    /** Applies a reply or webhook to this refund's outflows, if the adapter has supplied only an outcome and no {@link ReportedRefund}. */
+    public static void applyReport(LockedRefund refund, ProviderOutcome outcome, Reply reply, Origin origin) {
+        Money requested = Jobs.amount(refund.row);
+        ReportedRefund reported = ReportedRefund.of(outcome, requested);
+        String id = reply.providerRefundId();
+        if (reported != null) {
+            applyReport(refund.sql, refund, reported, origin, outcome);
+        } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
+            List<String> payment = List.of(refund.payment.row.getProviderPaymentId());
+            for (String candidate : candidates) {
+                var maybe = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
+                applyReport(refund.sql, null, maybe, origin.with(Origin.Grade.HINT), outcome);
+            }
+        } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
+            // Neither outcome says what became of the money, so a look-up must.
+            var unclear = new ReportedRefund(
+                    id,
+                    List.of(),
+                    reply.amount(),
+                    outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
+            // Marked as "failure is final", so that this unclear reply cannot make a proven failed refund count again.
+            Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
+            applyReport(refund.sql, refund, unclear, hint, outcome);
+        }
+    }
+
+    /**
+     * Saves a changed outflow. If it has failed and was the last confirmed outflow of a succeeded refund, the refund becomes
+     * {@code returned}.
+     *
+     * @param locked the refund that this transaction has locked; null if none
+     * @param code why the money came back, for the caller
+     * @return whether anything changed
+     */
+    public static boolean saveOutflow(DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
+        boolean changed = outflow.save();
+        Long pays = outflow.outflow().paysRefundId();
+        if (pays != null && outflow.isNewlyReversed()) {
+            returnIfUnpaid(
+                    locked != null && pays.equals(locked.row.getId()) ? locked : LockedRefund.lock(sql, pays), code);
+        }
+        // A held refund must wake up to fail once its payment has lost a dispute.
+        LockedPayment disputed = changed && outflow.outflow().kind() == Outflow.Kind.DISPUTE ? outflow.payment() : null;
+        if (disputed != null) {
+            Holds.update(disputed);
+        }
+        return changed;
+    }
+
+    static void returnIfUnpaid(LockedRefund refund, String code) {
+        RefundJobsRecord row = refund.row;
+        if (refund.state() == RefundState.SUCCEEDED
+                && refund.outflows().stream().noneMatch(Outflow::isConfirmed)) {
+            row.setFailureCode(FencedWrites.failureCode(code));
+            releaseUnprovenId(refund);
+            Transitions.apply(refund, TransitionCause.RETURNED, Transitions.SYSTEM_ACTOR, code);
+            // The runbook finds this line by its first word.
+            Transactions.afterCommit(
+                    refund.sql,
+                    () -> LOG.warn(
+                            "refund_returned: job {}: {}; the payment's balance is open again", row.getId(), code));
+        }
+    }
+
+    /**
+     * Replaces a provider refund id that only operators have entered. It may be another refund's, whose webhooks must not match this one.
+     */
+    private static void releaseUnprovenId(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        if (refund.outflows().stream()
+                .anyMatch(own -> own.reference().equals(row.getProviderRefundId())
+                        && own.status().proven() == null)) {
+            row.setProviderRefundId(ParsedRefund.localId(refund.order().providerKey()));
+        }
+    }
+
+    static void markRead(LockedRefund refund) {
+        if (!refund.history().unread().isEmpty()) {
+            refund.sql
+                    .deleteFrom(UNREAD_EVIDENCE)
+                    .where(UNREAD_EVIDENCE.JOB_ID.eq(refund.row.getId()))
+                    .execute();
+            refund.history().unread().clear();
+        }
+    }
+
+    /** Whether unread evidence proves how an open refund ended, so that its claim needs no call. */
+    public static boolean hasUnreadProof(LockedRefund refund) {
+        return refund.history().unread().keySet().stream()
+                .filter(Observation::isProof)
+                .map(Observation::outcome)
+                .anyMatch(outcome -> outcome instanceof Succeeded || outcome instanceof Failed);
+    }
+
+    /**
+     * Whether an entry of the provider's refund list that was stored before must be applied again. Without an open hint, it must if the
+     * provider has proven nothing, or a different final status. With one, it must if operators set another amount. Reads without a lock.
+     */
+    public static boolean mustApplyAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
+        OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());
+        if (row == null) {
+            return false;
+        }
+        if (row.getHint() != null) {
+            return row.getProven() == null
+                    && row.getOverruled()
+                    && reported.amount() != null
+                    && !reported.amount().equals(Outflows.toOutflow(row).amount());
+        }
+        ReportedRefund.Status proven = Outflows.toOutflow(row).status().proven();
+        return proven == null || (proven != ReportedRefund.Status.PENDING && reported.status() != proven);
+    }
+
+    private static void makeReconcileDue(LockedRefund refund) {
+        RefundJobsRecord row = refund.row;
+        Instant due = hasUnreadProof(refund)
+                ? refund.now()
+                : refund.now().plus(DatabaseClock.timeLeft(refund.now(), row.getNotBefore()));
+        if (row.getNextRunAt() == null || due.isBefore(row.getNextRunAt())) {
+            row.setNextRunAt(due);
+        }
+        row.setNextAction(NextAction.RECONCILE.word());
+        // A hold stops only sends. The claim after the look-up sets it again.
+        if (Waits.hold(row) != null) {
+            Waits.waitForProviderOnly(row);
+        }
+    }
+
+    /** Whether the observation can affect the outcome of an open refund. */
+    private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
+        ProviderOutcome outcome = observation.outcome();
+        // Another claim would only end in the same review.
+        if (outcome instanceof ProviderOutcome.Mismatch
+                && ReviewReason.AMOUNT_MISMATCH.word().equals(refund.row.getReviewReason())) {
+            return false;
+        }
+        return !refund.state().isClosed()
+                && (outcome.equals(ProviderEvent.CHANGED)
+                        || !observation.isProof()
+                        || !(outcome instanceof Unknown || outcome instanceof NotFound || outcome instanceof NotSent));
+    }
+
+    private static void markUnread(LockedRefund refund, Observation observation) {
+        if (refund.history().unread().putIfAbsent(observation, refund.now()) == null) {
+            refund.sql
+                    .insertInto(UNREAD_EVIDENCE)
+                    .set(UNREAD_EVIDENCE.JOB_ID, refund.row.getId())
+                    .set(UNREAD_EVIDENCE.OBSERVATION_ID, observation.id())
+                    .set(UNREAD_EVIDENCE.SINCE, refund.now())
+                    .execute();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.PROVIDER_RATE_LIMITS;
+
+import dev.refundfence.rules.TokenBucket;
+import dev.refundfence.store.database.DatabaseClock;
+import dev.refundfence.store.database.Transactions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Paces the reads of payments that callers wait for, such as those of 10,000 registrations with earlier refunds. They do not pass the
+ * dispatcher's queue. Their requests are charged to the provider's rate limit like any others, so the dispatcher gives way, and this quota
+ * leaves it a quarter of the limit. All instances share the quota. Thread-safe.
+ */
+public record PaymentReadQuota(Transactions transactions) {
+
+    private static final double SHARE = 0.75;
+
+    /**
+     * Reserves the requests of one read, and returns how long to wait before making them. Empty, and nothing is reserved, if that would be
+     * longer than {@code longestWait}.
+     *
+     * @param callsPerSecond the provider's whole rate limit
+     */
+    public Optional<Duration> reserve(String provider, double callsPerSecond, int requests, Duration longestWait) {
+        String name = provider + "/reads";
+        return transactions.writeHousekeeping(sql -> {
+            // The update changes nothing, but takes the exclusive lock.
+            sql.execute(
+                    "INSERT INTO provider_rate_limits (provider, permits_used_until) VALUES (?, '1970-01-01')"
+                            + " ON DUPLICATE KEY UPDATE provider = provider",
+                    name);
+            var row = sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
+            Instant now = DatabaseClock.read(sql);
+            TokenBucket bucket = TokenBucket.restore(SHARE * callsPerSecond, row.getPermitsUsedUntil(), now);
+            Duration wait = DatabaseClock.timeLeft(now, bucket.permitsUsedUntil(now));
+            boolean fits = wait.compareTo(longestWait) <= 0;
+            row.setPermitsUsedUntil(bucket.minus(fits ? requests : 0).permitsUsedUntil(now));
+            row.update();
+            return Optional.of(wait).filter(any -> fits);
+        });
+    }
+}

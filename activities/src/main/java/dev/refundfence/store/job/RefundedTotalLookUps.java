@@ -1,0 +1,121 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.AccountTerms;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundedTotal;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.rules.CallResult;
+import dev.refundfence.rules.DifferenceRules;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.RefundFacts;
+import dev.refundfence.schema.tables.records.RefundAttemptsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.evidence.Observation;
+import dev.refundfence.store.payment.Outflows;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Evaluates a look-up at a provider without idempotency keys. Such a provider shows only how much of a payment is refunded, so
+ * {@link DifferenceRules} compares that total with the one from before the send.
+ */
+final class RefundedTotalLookUps {
+
+    private RefundedTotalLookUps() {}
+
+    private static Stream<ProviderOutcome.Pending> pendingReplies(RefundHistory history, String kind) {
+        return history.observations().stream()
+                .filter(observation -> observation.kind().equals(kind) && observation.attempt() != null)
+                .map(Observation::outcome)
+                .filter(ProviderOutcome.Pending.class::isInstance)
+                .map(ProviderOutcome.Pending.class::cast);
+    }
+
+    /** Derives the look-up's outcome from the total that it has read, and stores that total with the claim. */
+    static CallResult evaluate(LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
+        RefundJobsRecord row = refund.row;
+        PaymentBooks books = refund.payment.allBooks();
+        RefundFacts.Call send =
+                refund.facts().undeclinedSends().stream().findFirst().orElse(null);
+        RefundAttemptsRecord stored = send == null
+                ? null
+                : refund.sql.fetchSingle(
+                        REFUND_ATTEMPTS,
+                        REFUND_ATTEMPTS.JOB_ID.eq(row.getId()),
+                        REFUND_ATTEMPTS.ATTEMPT.eq(send.attempt().number()));
+
+        var read = new DifferenceRules.PaymentAfterSend(
+                total,
+                capturedMinor,
+                DifferenceRules.unknownRefunds(total, books),
+                stored != null && isOnlyRefunder(refund, stored, contract.account(), books));
+        String localId = ParsedRefund.localId(refund.order().providerKey());
+        ProviderOutcome outcome = stored == null
+                ? outcomeWithoutRecordedSend(refund, total, books)
+                : DifferenceRules.inferOutcome(describeSend(refund, stored, contract, localId), read);
+        refund.claim.setRefundedMinor(total.minor());
+        refund.claim.setPaymentRead(total.evidence());
+        refund.update();
+        // If the outcome is unclear, name the id under which operators would confirm the refund as paid.
+        String likelyRefundId = send != null && outcome.equals(DifferenceRules.UNCLEAR)
+                ? Objects.requireNonNullElse(read.bookingId(row.getAmountMinor(), localId), localId)
+                : null;
+        return new CallResult(
+                Jobs.key(row),
+                Objects.requireNonNull(refund.currentFence()),
+                NextAction.RECONCILE,
+                outcome,
+                new Reply("total", null, total.evidence(), likelyRefundId, null));
+    }
+
+    /**
+     * Whether {@code only-refunder} is believed for this send. The declaration must cover the send, and our own records must not
+     * contradict it. For example, a dashboard refund of 5.00 on any payment shows that somebody else does refund on this account.
+     */
+    private static boolean isOnlyRefunder(
+            LockedRefund refund, RefundAttemptsRecord send, AccountTerms terms, PaymentBooks books) {
+        RefundJobsRecord row = refund.row;
+        return terms.onlyRefunder()
+                && send.getOnlyRefunder()
+                && send.getCalledAt().isAfter(terms.onlyRefunderSince())
+                && refund.facts().doubt() == null
+                && DifferenceRules.hasOnlyOurRefunds(books)
+                && Outflows.newestFromOutside(
+                                refund.sql, row.getProvider(), row.getProviderAccount(), terms.onlyRefunderSince())
+                        == null;
+    }
+
+    private static DifferenceRules.Send describeSend(
+            LockedRefund refund, RefundAttemptsRecord call, ProviderContract contract, String localId) {
+        Instant shownBy = Objects.requireNonNull(call.getCalledAt()).plus(contract.sendVisibleWithin());
+        return new DifferenceRules.Send(
+                Objects.requireNonNull(call.getRefundedMinor(), "a send begins only with its baseline"),
+                refund.row.getAmountMinor(),
+                pendingReplies(refund.history(), "send").findFirst().orElse(null),
+                pendingReplies(refund.history(), "lookup").findAny().isPresent(),
+                refund.history().claims().getLast().call().claimedAt().isAfter(shownBy),
+                localId);
+    }
+
+    /**
+     * No send is on record, so the refund is not found, unless a failover may have lost its send. Such a send has left no earlier total to
+     * compare with, so any unexplained money in the total may be that send.
+     */
+    private static ProviderOutcome outcomeWithoutRecordedSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
+        if (refund.facts().trust().mayHaveLostSend()) {
+            if (total.pending() || total.minor() != DifferenceRules.expectedTotal(books)) {
+                return new ProviderOutcome.Unknown("the payment's total is not that of our records");
+            }
+            if (!books.suspects(books.refund(refund.row.getId())).outflowsBlockingSend().isEmpty()) {
+                return DifferenceRules.UNCLEAR;
+            }
+        }
+        return new ProviderOutcome.NotFound("the payment's total");
+    }
+}

@@ -1,0 +1,103 @@
+package dev.refundfence.store.job;
+
+import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.rules.RefundFacts;
+import dev.refundfence.rules.SendFacts;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.payment.PaymentTables;
+import dev.refundfence.store.payment.Disputes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the {@link SendFacts} on which {@code SendRules} allow or refuse a claimed refund's call. Usually needs no further SQL. */
+final class SendFactsReader {
+
+    private SendFactsReader() {}
+
+    /**
+     * @param contract null if this process is not configured for the refund's account
+     * @param beginWithin how long after its claim a call may begin
+     * @param readVersion the payment's {@code read_version} before {@code read} began; {@code read} is ignored if the version has changed
+     */
+    static SendFacts read(
+            LockedRefund refund,
+            @Nullable ProviderContract contract,
+            Duration beginWithin,
+            PaymentRead read,
+            long readVersion) {
+        RefundJobsRecord row = refund.row;
+        RefundHistory history = refund.history();
+        RefundFacts facts = history.facts();
+        RefundFacts.Call claim = history.claims().getLast().call();
+        boolean isSend = claim.kind() == NextAction.SEND;
+        return new SendFacts(
+                history.now(),
+                contract,
+                history.pauseReason(),
+                new SendFacts.Claim(
+                        claim.kind(),
+                        claim.claimedAt(),
+                        claim.claimedAt().plus(beginWithin),
+                        row.getLeaseUntil(),
+                        isSend ? !history.unread().isEmpty() : EvidenceApplier.hasUnreadProof(refund)),
+                new SendFacts.Refund(
+                        row.getId(),
+                        facts,
+                        Holds.lacksApproval(refund),
+                        history.isCancelRequested(),
+                        row.getApprovalRequired() || history.wasInReview() || row.getDoubtClearedEpoch() > 0,
+                        history.wasInReview() ? overruledStopReasons(refund) : Set.of(),
+                        facts.isRefusalUnexplained() && history.lastRefusalReason() == ReviewReason.REFUSAL_UNCLEAR),
+                new SendFacts.Payment(
+                        isSend && facts.trust().lostRequestsSince() != null ? refund.payment.allBooks() : refund.books(),
+                        Disputes.isDisputed(refund.payment.row),
+                        isSend && contract != null
+                                ? RefundsWithoutPayment.forSend(refund, contract, claim.claimedAt())
+                                : SendFacts.RefundWithoutPayment.NONE,
+                        read instanceof PaymentRead.Described && readVersion != refund.payment.row.getReadVersion()
+                                ? PaymentRead.NOT_READ
+                                : read));
+    }
+
+    /**
+     * The stop reasons that sent the refund to review, and that operators overruled with {@code send_again}. Stops from before a correction
+     * of the payment's provider id are left out, because the operators then judged a different payment.
+     */
+    private static Set<StopReason> overruledStopReasons(LockedRefund refund) {
+        Instant correctedAt = refund.payment.row.getIdCorrectedAt();
+        return refund.sql
+                .selectDistinct(REFUND_ATTEMPTS.STOP_REASON)
+                .from(REVIEW_RESOLUTIONS)
+                .join(REFUND_ATTEMPTS)
+                .on(REFUND_ATTEMPTS.JOB_ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
+                .and(REFUND_ATTEMPTS.ATTEMPT.eq(REVIEW_RESOLUTIONS.ATTEMPT))
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()))
+                .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(TransitionCause.SEND_AGAIN.word()))
+                .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull())
+                .and(REFUND_ATTEMPTS.STOP_REASON.isNotNull())
+                .and(correctedAt == null ? DSL.noCondition() : REFUND_ATTEMPTS.CLAIMED_AT.gt(correctedAt))
+                .fetchSet(row -> StopReason.of(row.value1()));
+    }
+
+    /**
+     * The query for reading the refund's payment at the provider. If a refund was reported without its payment, the query omits our known
+     * total, which forces a full list: a total alone hides that refund if another of the same amount has come back.
+     */
+    static PaymentQuery paymentQuery(LockedRefund refund, SendFacts.RefundWithoutPayment unplaced) {
+        Long known = unplaced == SendFacts.RefundWithoutPayment.NONE ? refund.books().refundedAtProvider() : null;
+        return PaymentTables.toPayment(refund.payment.row)
+                .query(refund.row.getAmountMinor(), refund.order().providerKey(), known);
+    }
+}

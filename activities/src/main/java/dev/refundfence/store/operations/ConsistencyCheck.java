@@ -1,0 +1,146 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.schema.Tables.CASES;
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.schema.tables.records.CasesRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.payment.PaymentTables;
+import dev.refundfence.store.payment.Cases;
+import dev.refundfence.store.review.WebhookGaps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Result;
+import org.jooq.impl.DSL;
+
+/**
+ * The check behind {@code ./refunds verify}. It recomputes each payment's balance and cases from its refunds and
+ * outflows, and compares them with the stored ones. It asks no provider, and changes nothing. Thread-safe.
+ */
+public record ConsistencyCheck(Transactions transactions) {
+    private static final int PAGE = 500;
+
+    private static final List<Field<? extends Number>> SUMS =
+            List.of(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, PAYMENTS.OUTSIDE_MINOR, PAYMENTS.EXCESS_MINOR);
+
+    /**
+     * An inconsistency in our records.
+     *
+     * @param what a balance column, {@code outflows}, {@code number of cases} or {@code number of payments}
+     * @param where the payment or refund, with its caller
+     * @param recomputed the value that follows from the other rows: an amount in minor units, or a count
+     * @param stored what is stored
+     */
+    public record Inconsistency(String what, String where, long recomputed, long stored) {}
+
+    /** Empty if all agree. Refunds may be written meanwhile: each page of payments is read in one snapshot, without locks. */
+    public List<Inconsistency> findInconsistencies() {
+        List<Inconsistency> found = new ArrayList<>();
+        List<PaymentsRecord> page = comparePage("", "", found);
+        while (!page.isEmpty()) {
+            page = comparePage(page.getLast().getScope(), page.getLast().getPaymentId(), found);
+        }
+        found.addAll(transactions.read(ConsistencyCheck::outflowsWithoutRefund));
+        found.addAll(transactions.read(ConsistencyCheck::refundsWithoutPayment));
+        return found;
+    }
+
+    /** How many cases, that is questions about a payment's money, wait for an operator. They are no inconsistency. */
+    public int openCases() {
+        return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
+    }
+
+    /** The providers whose webhooks a failover may have lost, so that even consistent records may be wrong. */
+    public List<String> webhookGaps() {
+        return transactions.read(WebhookGaps::open).stream()
+                .map(WebhookGaps.Gap::provider)
+                .toList();
+    }
+
+    /** Adds the differences of the next payments to {@code found}, and returns those payments. */
+    private List<PaymentsRecord> comparePage(String afterScope, String afterPaymentId, List<Inconsistency> found) {
+        return transactions.read(sql -> {
+            // One snapshot for the page. This applies to this transaction only, and must precede its first read.
+            sql.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+            Result<PaymentsRecord> page = sql.selectFrom(PAYMENTS)
+                    .orderBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
+                    .seek(afterScope, afterPaymentId)
+                    .limit(PAGE)
+                    .fetch();
+            page.intoGroups(PAYMENTS.SCOPE).forEach((scope, payments) -> {
+                Map<String, PaymentBooks> books = PaymentTables.readBooks(sql, scope, payments);
+                Map<String, List<CasesRecord>> cases = sql.fetch(
+                                CASES, CASES.SCOPE.eq(scope), CASES.PAYMENT_ID.in(books.keySet()))
+                        .intoGroups(CASES.PAYMENT_ID, row -> row);
+                for (PaymentsRecord payment : payments) {
+                    String id = payment.getPaymentId();
+                    found.addAll(
+                            compare(payment, Objects.requireNonNull(books.get(id)), cases.getOrDefault(id, List.of())));
+                }
+            });
+            return page;
+        });
+    }
+
+    private static List<Inconsistency> compare(PaymentsRecord stored, PaymentBooks books, List<CasesRecord> cases) {
+        String where = "payment " + stored.getScope() + "/" + stored.getPaymentId();
+        PaymentsRecord right = stored.original();
+        PaymentTables.setBalance(right, books);
+        List<Inconsistency> found = new ArrayList<>();
+        for (Field<? extends Number> sum : SUMS) {
+            if (!right.get(sum).equals(stored.get(sum))) {
+                found.add(new Inconsistency(
+                        sum.getName(),
+                        where,
+                        right.get(sum).longValue(),
+                        stored.get(sum).longValue()));
+            }
+        }
+        // A payment that is wrongly flagged as plain hides refunds from the rules. A missing flag only slows a send.
+        if (stored.getPlain() && !right.getPlain()) {
+            found.add(new Inconsistency("plain", where, 0, 1));
+        }
+        Set<String> due = books.cases().stream().map(Cases::digest).collect(Collectors.toSet());
+        if (!due.equals(cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet()))) {
+            found.add(new Inconsistency("number of cases", where, due.size(), cases.size()));
+        }
+        return found;
+    }
+
+    /**
+     * Finds outflows whose refund is missing or belongs to another payment, or that are booked for an unpaid refund.
+     */
+    private static List<Inconsistency> outflowsWithoutRefund(DSLContext sql) {
+        return sql.select(OUTFLOWS.JOB_ID, DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, DSL.inline(0L)))
+                .from(OUTFLOWS)
+                .leftJoin(REFUND_JOBS)
+                .on(
+                        REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID),
+                        REFUND_JOBS.SCOPE.eq(OUTFLOWS.SCOPE),
+                        REFUND_JOBS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
+                .where(OUTFLOWS.JOB_ID.isNotNull())
+                .and(REFUND_JOBS.ID.isNull().or(OUTFLOWS.BOOKED_AT.isNotNull().and(REFUND_JOBS.MOVED_MINOR.isNull())))
+                .fetch(row -> new Inconsistency("outflows", "refund row " + row.value1(), 0, row.value2()));
+    }
+
+    private static List<Inconsistency> refundsWithoutPayment(DSLContext sql) {
+        return sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY)
+                .from(REFUND_JOBS)
+                .whereNotExists(DSL.selectOne()
+                        .from(PAYMENTS)
+                        .where(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE))
+                        .and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
+                .fetch(row ->
+                        new Inconsistency("number of payments", "refund " + row.value1() + "/" + row.value2(), 1, 0));
+    }
+}

@@ -1,0 +1,492 @@
+package dev.refundfence.store.operations;
+
+import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.schema.Tables.PROVIDER_CONTROLS;
+
+import dev.refundfence.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.sql.TransactionResult;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.Kind;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.database.Witnesses;
+import dev.refundfence.store.database.Witnesses.Heartbeat;
+import dev.refundfence.store.job.Transitions;
+import dev.refundfence.store.operations.DatabaseIdentityRow.Loss;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;
+import dev.refundfence.store.operations.Standstills.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices that the database may have lost commits, or that another has replaced it, and lets an operator decide how to
+ * go on (docs/explanation/failover.md).
+ *
+ * <p>The <em>binding</em> ({@link NamespaceBinding}) is Temporal's record of which database owns the namespace. The
+ * <em>lease</em> is the time for which this process may send after a check; it is not a claim's lease. A
+ * <em>challenge</em> is a flag in the binding by which an unadopted database asks whether the owner is still in use.
+ * An answer shows that this is a copy, and not a failover. A <em>witness</em> is a recent commit that an instance or
+ * Temporal remembers, and that the database must still have. To <em>adopt</em> a database is to accept it although it
+ * may have lost commits; the <em>epoch</em> counts the adoptions.
+ *
+ * <p>Methods throw the store's exceptions, and {@link NamespaceBinding.UnavailableException}. Thread-safe.
+ */
+public final class FailoverMonitor {
+
+    private static final String PAUSE_REASON = "database_changed";
+
+    private static final Logger LOG = LoggerFactory.getLogger(FailoverMonitor.class);
+
+    // This many answered challenges prove that the original database is still in use. One is not enough, because it may
+    // come from an instance that is just moving to this server.
+    private static final int ANSWERS_OF_A_LIVE_OWNER = 2;
+    private static final int BINDING_WRITE_TRIES = 5;
+    private static final String NOT_PUBLISHED =
+            "the transfer is stored, but Temporal has not counted it, so a failover could lose it unnoticed: repeat the request";
+
+    private final Transactions transactions;
+    private final Witnesses witnesses;
+    private final NamespaceBinding.BindingStore bindingStore;
+    private final Settings settings;
+
+    private @Nullable InstanceHeartbeats lastHeartbeats;
+    // The binding as this process last read or wrote it.
+    private @Nullable NamespaceBinding lastBinding;
+    private boolean lastWriteFailed;
+    private int answersFromElsewhere;
+    private long transfersSeen;
+    private volatile boolean databaseAnswers = true;
+    private volatile @Nullable Cause obstacleInDatabase;
+
+    /**
+     * What the operator has configured.
+     *
+     * @param lease how long after the start of a successful check this process may send and cancel; the same on all
+     *     instances
+     * @param postFailoverWindow for how long after an adoption a new refund may repeat a request that the failover has
+     *     lost
+     * @param maxHeartbeatGap the longest time without a heartbeat that raises no {@link RestoreQuestion}; zero if none
+     *     does
+     * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
+     */
+    public record Settings(Duration lease, Duration postFailoverWindow, Duration maxHeartbeatGap, boolean diskMayLag) {}
+
+    /**
+     * The question to an operator whether the database was restored from a backup. No commit is known to be missing,
+     * but no instance left a heartbeat between these times, which are whole seconds.
+     */
+    public record RestoreQuestion(Instant since, Instant until) {}
+
+    /** The database lacks, or may lack, records of bank transfers, which only operators can enter again. */
+    public static final class TransfersLostException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** {@code count}: how many transfers are missing; null if that is unknown. */
+        TransfersLostException(@Nullable Long count, @Nullable Instant since) {
+            super(
+                    (count == null ? "the database may lack some" : "the database has lost " + count)
+                            + " of the bank transfers that operators recorded"
+                            + (since == null ? "" : " after " + since.truncatedTo(ChronoUnit.SECONDS))
+                            + ", and a refund could pay those customers again: find them by comparing the audit log with the bank's statement, see that each is entered anew, with"
+                            + " record_transfer or paid_another_way, then repeat this with transfers_checked (--transfers-checked)");
+        }
+    }
+
+    /** What a check has found. */
+    public enum State {
+        INTACT,
+        /** Nothing is sent until an operator answers the {@link RestoreQuestion}, with "no" or with an adoption. */
+        RESTORE_SUSPECTED,
+        /** Commits may be lost, and nothing is sent until an operator adopts the database. */
+        UNADOPTED,
+        /** Temporal's namespace belongs to another schema. This process must stop. */
+        OTHER_TABLES,
+        /** This is an old primary, and another server was adopted in its place. This process must stop. */
+        REPLACED,
+        /** This is a copy, and instances are still running on the original. This process must stop. */
+        ORIGINAL_IN_USE
+    }
+
+    /**
+     * The result of a check. {@code ours} describes this database, and {@code owner} the one in the binding, if any.
+     */
+    public record CheckResult(State state, NamespaceBinding ours, @Nullable NamespaceBinding owner) {
+
+        /** Whether this process may go on using the database. */
+        public boolean isUsable() {
+            return state == State.INTACT || state == State.RESTORE_SUSPECTED || state == State.UNADOPTED;
+        }
+    }
+
+    public FailoverMonitor(Transactions transactions, NamespaceBinding.BindingStore bindingStore, Settings settings) {
+        this.transactions = transactions;
+        this.witnesses = transactions.witnesses();
+        this.bindingStore = bindingStore;
+        this.settings = settings;
+    }
+
+    /**
+     * Compares the database with what this process remembers and with the binding, leaves a heartbeat in both, and
+     * renews the lease. If Temporal is unavailable, this still checks the database, and then throws without
+     * renewing the lease.
+     */
+    public synchronized CheckResult check() {
+        long started = System.nanoTime();
+        witnesses.requireLease(this::publishTransfers);
+        NamespaceBinding before = lastBinding;
+        NamespaceBinding.VersionedBinding entry;
+        try {
+            entry = bindingStore.read();
+        } catch (NamespaceBinding.UnavailableException away) {
+            checkDatabase(null);
+            throw away;
+        }
+        CheckResult found = checkDatabase(entry);
+        NamespaceBinding owner = entry.owner();
+        boolean hasLostRecord = owner == null && before != null;
+        if (!found.isUsable()) {
+            witnesses.renewLease(started, Duration.ZERO);
+            return found;
+        }
+        NamespaceBinding ours = found.ours();
+        if (found.state() == State.UNADOPTED && owner != null) {
+            challenge(entry, owner);
+            witnesses.renewLease(started, settings.lease());
+        } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
+            // If Temporal has lost the record, this may be an old primary. So the lease is renewed only at the next
+            // check, which gives the instances of an adopted successor time to write their record again.
+            if (write(entry, ours) && !hasLostRecord) {
+                witnesses.renewLease(started, settings.lease());
+            }
+        } else {
+            // Each check copies its heartbeat, even on an idle instance, and the lease waits for that copy. Otherwise a
+            // restore to any moment after the last copy would lose confirmed cancels unnoticed. If another instance
+            // writes first, its heartbeat is as recent.
+            write(entry, ours);
+            witnesses.renewLease(started, settings.lease());
+        }
+        return found;
+    }
+
+    /** Replaces the binding. Returns false if another instance has written first, which is no failure. */
+    private boolean write(NamespaceBinding.VersionedBinding entry, NamespaceBinding next) {
+        lastWriteFailed = true;
+        boolean written = bindingStore.replace(entry, next);
+        lastWriteFailed = false;
+        if (written) {
+            lastBinding = next;
+        }
+        return written;
+    }
+
+    // Sets the challenge in the binding. While it stands, no instance of the other database renews its lease. So those
+    // instances can confirm cancels for at most one more lease, and the end of that time is stored.
+    private void challenge(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
+        NamespaceBinding challenge = owner.challenge(transfersSeen);
+        if (!challenge.equals(owner) && write(entry, challenge) && !owner.challenged()) {
+            transactions.writeHousekeeping(sql -> {
+                DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+                identity.recordOldLeaseEnd(settings.lease());
+                return identity.save();
+            });
+        }
+    }
+
+    /**
+     * Compares the database with {@code entry}, and remembers the result. It is null if Temporal is unavailable.
+     */
+    private CheckResult checkDatabase(NamespaceBinding.@Nullable VersionedBinding entry) {
+        Heartbeat heartbeat = witnesses.nextHeartbeat();
+        Comparison compared;
+        try {
+            // Believe the result only after the COMMIT, which fails on a primary that has lost its replication group.
+            compared = transactions.run(sql -> compare(sql, entry, heartbeat));
+            databaseAnswers = true;
+        } catch (DatabaseFailedException | CommitUnknownException e) {
+            databaseAnswers = false;
+            throw e;
+        }
+        CheckResult found = compared.finding();
+        InstanceHeartbeats others = compared.others();
+        obstacleInDatabase = switch (found.state()) {
+            case INTACT -> others.allHaveChecked() ? null : Cause.DATABASE_RESTARTED;
+            case RESTORE_SUSPECTED -> Cause.RESTORE_QUESTION_OPEN;
+            case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> Cause.DATABASE_NOT_ADOPTED;
+        };
+        if (!found.isUsable()) {
+            return found;
+        }
+        lastHeartbeats = others;
+        lastBinding = entry == null ? lastBinding : entry.owner();
+        witnesses.confirm(heartbeat, found.ours().epoch());
+        if (entry != null && others.allHaveChecked()) {
+            witnesses.markRestartChecked(others.serverStart());
+        }
+        transfersSeen = found.ours().transfers();
+        answersFromElsewhere =
+                found.state() == State.UNADOPTED ? answersFromElsewhere + (compared.answeredElsewhere() ? 1 : 0) : 0;
+        return answersFromElsewhere < ANSWERS_OF_A_LIVE_OWNER
+                ? found
+                : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
+    }
+
+    /** {@code answeredElsewhere}: whether a challenge was answered with a heartbeat that this database lacks. */
+    private record Comparison(CheckResult finding, InstanceHeartbeats others, boolean answeredElsewhere) {}
+
+    private TransactionResult<Comparison> compare(DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
+        Transactions.skipHeartbeat(sql);
+        NamespaceBinding owner = entry == null ? null : entry.owner();
+        InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
+        Loss unseen = others.possibleLossAtRestart(entry != null && owner == null && witnesses.hasUncheckedRestart(others.serverStart()));
+        Instant gapStart = others.heartbeatGapStart(lastHeartbeats != null, entry != null && owner == null);
+        // The usual check does not lock the identity row. If an instance froze while holding that lock, no other
+        // instance could renew its lease.
+        DatabaseIdentityRow identity = unseen == null && gapStart == null ? DatabaseIdentityRow.readIfUnchanged(sql) : null;
+        boolean isUsual = identity != null && identity.findLoss(witnesses, heartbeat, owner) == null;
+        if (identity == null || !isUsual) {
+            identity = DatabaseIdentityRow.lock(sql);
+        }
+        NamespaceBinding ours = identity.toBinding(heartbeat, transfersSeen);
+        if (owner != null && !owner.tables().equals(ours.tables())) {
+            return TransactionResult.rollBack(
+                    new Comparison(new CheckResult(State.OTHER_TABLES, ours, owner), others, false));
+        }
+        if (owner != null && identity.isReplacedBy(owner)) {
+            identity.requireWritable();
+            return TransactionResult.commit(new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
+        }
+        if (!isUsual) {
+            recordFindings(sql, identity, unseen == null ? identity.findLoss(witnesses, heartbeat, owner) : unseen, gapStart);
+            if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
+                identity.recordOldLeaseEnd(settings.lease());
+            }
+            identity.save();
+        }
+        boolean answeredElsewhere = lastBinding != null
+                && lastBinding.challenged()
+                && owner != null
+                && !owner.challenged()
+                && !identity.hasHeartbeat(owner);
+        identity.writeHeartbeat(heartbeat, entry != null && !lastWriteFailed);
+        others.markSilentInstancesGone(sql);
+        var found = new CheckResult(identity.state(), isUsual ? ours : identity.toBinding(heartbeat, transfersSeen), owner);
+        return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
+    }
+
+    private void recordFindings(DSLContext sql, DatabaseIdentityRow identity, @Nullable Loss loss, @Nullable Instant gapStart) {
+        if (gapStart != null) {
+            identity.forgetFutureHeartbeats();
+        }
+        if (identity.state() == State.UNADOPTED) {
+            return;
+        }
+        if (loss != null) {
+            identity.markUnadopted(loss, settings.lease());
+            Transactions.afterCommit(sql, () -> LOG.warn("the database may have lost commits: {}", loss.sign()));
+            return;
+        }
+        if (gapStart != null) {
+            identity.recordHeartbeatGap(gapStart);
+        }
+        if (identity.recordPresentServer()) {
+            Transactions.afterCommit(
+                    sql, () -> LOG.warn("the database's group has elected server {}", identity.server));
+        }
+    }
+
+    private void publishTransfers() {
+        try {
+            for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
+                CheckResult found = check();
+                NamespaceBinding now = bindingStore.read().owner();
+                if (!found.isUsable() || now == null) {
+                    break;
+                }
+                if (now.transfers() >= found.ours().transfers()) {
+                    return;
+                }
+            }
+        } catch (NamespaceBinding.UnavailableException e) {
+            throw new CommitUnknownException(NOT_PUBLISHED, e);
+        }
+        throw new CommitUnknownException(NOT_PUBLISHED, null);
+    }
+
+    /**
+     * Called at shutdown. Copies a last heartbeat to the binding, so that a loss of this process's last commits would
+     * be noticed. Then marks this instance as gone, even if that copy failed, so that no instance waits for it after a
+     * restart of the server.
+     */
+    public synchronized void onShutdown() {
+        try {
+            for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
+                // If another instance has written first, its heartbeat may be older than this process's last commit.
+                if (check().ours().equals(lastBinding)) {
+                    break;
+                }
+            }
+        } finally {
+            markGone();
+        }
+    }
+
+    private void markGone() {
+        witnesses.renewLease(System.nanoTime(), Duration.ZERO);
+        Heartbeat last = witnesses.nextHeartbeat();
+        transactions.writeHousekeeping(sql -> {
+            // If a commit of this process is missing, it is not marked as gone: that would say that none was lost.
+            DatabaseIdentityRow identity = DatabaseIdentityRow.readIfUnchanged(sql);
+            if (identity != null && identity.findLoss(witnesses, last, null) == null) {
+                identity.markGone(last.instance());
+            }
+            return true;
+        });
+    }
+
+    /**
+     * Why this instance may not send now; null if it may. Reads only memory, never waits for a check, and is as old as
+     * the last check. It is only for reports: each send checks the database again in its own transaction.
+     */
+    public @Nullable Cause whyCannotSend() {
+        boolean holdsLease = witnesses.holdsLease();
+        if (!holdsLease && !databaseAnswers) {
+            return Cause.DATABASE_UNREACHABLE;
+        }
+        Cause found = obstacleInDatabase;
+        return found != null || holdsLease ? found : Cause.TEMPORAL_UNREACHABLE;
+    }
+
+    /** Whether a recent check lets this process send and cancel. */
+    public boolean holdsLease() {
+        return witnesses.holdsLease();
+    }
+
+    /** Whether sends wait for an operator, who must adopt the database or answer the {@link #restoreQuestion}. */
+    public boolean isUnadopted() {
+        return transactions.read(sql -> sql.fetchExists(DATABASE_IDENTITY, DATABASE_IDENTITY.UNADOPTED.isTrue()));
+    }
+
+    /** The open question whether the database was restored, which stops all sends; null if there is none. */
+    public @Nullable RestoreQuestion restoreQuestion() {
+        return transactions
+                .read(sql -> sql.fetchOptional(DATABASE_IDENTITY, DATABASE_IDENTITY.SILENT_SINCE.isNotNull()))
+                .map(row -> new RestoreQuestion(row.getSilentSince(), row.getSilentUntil()))
+                .orElse(null);
+    }
+
+    /**
+     * Pauses sends to that provider while the database is unadopted. They are refused anyway, but operators see a pause, and paused time
+     * does not count against a refund's time limits.
+     *
+     * @return whether this call paused them
+     */
+    public boolean pauseIfUnadopted(String provider) {
+        // Under the row's lock, or a check from before the adoption could pause what an operator has just resumed.
+        return transactions.run(sql -> DatabaseIdentityRow.lock(sql).row.getUnadopted()
+                ? ProviderControls.pauseAutomatically(sql, PAUSE_REASON, provider)
+                : TransactionResult.rollBack(false));
+    }
+
+    /**
+     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that waited for that. Unlike an adoption,
+     * this puts no refund in doubt.
+     *
+     * @param since the time that the question names, so that an answer cannot be given in advance
+     * @return false, and nothing is changed, unless a new check finds no commit missing, and the same question still
+     *     open
+     */
+    public synchronized boolean confirmNotRestored(Instant since, AuditInfo by) {
+        boolean confirmed = check().state() == State.RESTORE_SUSPECTED
+                && transactions.run(sql -> {
+                    DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+                    if (!since.equals(identity.row.getSilentSince())) {
+                        return TransactionResult.rollBack(false);
+                    }
+                    String gap = "no heartbeat from " + since + " until " + identity.row.getSilentUntil();
+                    return resume(
+                            sql, identity, new Action(by.operator(), Kind.CONFIRM_NOT_RESTORED, null, gap, by.reason()), by);
+                });
+        obstacleInDatabase = confirmed ? null : obstacleInDatabase;
+        return confirmed;
+    }
+
+    /**
+     * Makes an unadopted or questioned database the owner in a new epoch, puts its refunds in doubt, and lifts the pauses that waited for that.
+     *
+     * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
+     * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED} or {@link State#RESTORE_SUSPECTED}
+     * @throws TransfersLostException while fewer transfers are recorded than there were, and without {@code transfersChecked}
+     */
+    public synchronized State adopt(AuditInfo by, boolean transfersChecked) {
+        for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
+            NamespaceBinding.VersionedBinding entry = bindingStore.read();
+            CheckResult found = checkDatabase(entry);
+            if (found.state() != State.UNADOPTED && found.state() != State.RESTORE_SUSPECTED) {
+                return found.state();
+            }
+            NamespaceBinding owner = Objects.requireNonNullElse(entry.owner(), found.ours());
+            long transfers = Math.max(transfersSeen, owner.transfers());
+            requireTransfers(transfers, transfersChecked);
+            if (found.state() == State.UNADOPTED && entry.owner() != null && !owner.challenged()) {
+                challenge(entry, owner);
+                continue;
+            }
+            NamespaceBinding ours = found.ours();
+            long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
+            NamespaceBinding next = new NamespaceBinding(ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
+            // Write the binding first. Then every lease on another server ends before the time that the database
+            // records as the end of the loss.
+            if (write(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
+                obstacleInDatabase = null;
+                return found.state();
+            }
+        }
+        throw new NamespaceBinding.UnavailableException("the record of the namespace's database keeps changing", null);
+    }
+
+    private void requireTransfers(long known, boolean checked) {
+        DatabaseIdentityRecord row = transactions.read(sql -> sql.fetchSingle(DATABASE_IDENTITY));
+        Instant lostFrom = row.getSilentSince() == null ? row.getLostFrom() : row.getCheckedUntil();
+        long missing = known - transactions.read(DatabaseIdentityRow::countTransfers);
+        if (missing > 0) {
+            throw new TransfersLostException(missing, lostFrom);
+        }
+        // Even an equal count needs the operator's check: Temporal may have been restored too, or a new transfer may
+        // hide a lost one.
+        if (!checked) {
+            throw new TransfersLostException(null, lostFrom);
+        }
+    }
+
+    private TransactionResult<Boolean> adopt(DSLContext sql, NamespaceBinding next, AuditInfo by) {
+        DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+        if (!identity.server.equals(next.server()) || identity.row.getEpoch() >= next.epoch()) {
+            return TransactionResult.rollBack(false);
+        }
+        identity.adopt(next.epoch(), settings);
+        return resume(sql, identity, new Action(by.operator(), Kind.ADOPT_DATABASE, null, null, by.reason()), by);
+    }
+
+    private static TransactionResult<Boolean> resume(DSLContext sql, DatabaseIdentityRow identity, Action decision, AuditInfo by) {
+        identity.allowSends();
+        OperatorActions.record(sql, decision);
+        sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.CHANGED_AT)
+                .from(PROVIDER_CONTROLS)
+                .where(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue())
+                // Lift only the application's own pauses, even if an operator has typed the same reason.
+                .and(PROVIDER_CONTROLS.CHANGED_BY.eq(Transitions.SYSTEM_ACTOR))
+                .and(PROVIDER_CONTROLS.PAUSE_REASON.eq(PAUSE_REASON))
+                .fetch()
+                .forEach(pause -> ProviderControls.change(sql, pause.value1(), Change.resume(pause.value2()), by));
+        return TransactionResult.commit(true);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.refundfence.store.operations;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Temporal's record of the database that owns a namespace's refunds. It is kept outside that database, so that it
+ * survives a failover or a restore, and shows what these have lost.
+ *
+ * @param tables the schema's name and the id that was generated with its tables; a copy has the same
+ * @param server the name of its server
+ * @param epoch how often an operator has adopted it, that is accepted it after a possible loss of commits
+ * @param instance the process that wrote this record
+ * @param beat a value of that process's heartbeat counter, which the database has committed
+ * @param transfers how many bank transfers operators have recorded. No provider could tell us of a lost one
+ * @param challenged whether an unadopted database asks if the owner is still in use. An instance of the owner must
+ *     answer with a new heartbeat before it sends again
+ */
+public record NamespaceBinding(
+        String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged) {
+
+    /** Stores the record. Implementations are thread-safe, and throw {@link UnavailableException}. */
+    public interface BindingStore {
+
+        VersionedBinding read();
+
+        /** Writes the record unless it has changed since {@code read}. Returns true only if it was written. */
+        boolean replace(VersionedBinding read, NamespaceBinding owner);
+    }
+
+    /** The result of a read. {@code owner} is null if none is recorded; {@code version} is for compare-and-set. */
+    public record VersionedBinding(@Nullable NamespaceBinding owner, @Nullable Object version) {}
+
+    /** The binding cannot be read or written. */
+    public static final class UnavailableException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public UnavailableException(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
+    }
+
+    /** A copy with {@code challenged} set, and with a count of at least {@code knownTransfers}. */
+    NamespaceBinding challenge(long knownTransfers) {
+        return new NamespaceBinding(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true);
+    }
+
+    /** Names the schema and the server, for messages. */
+    public String database() {
+        return tables + " on server " + server;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.refundfence.store.outbox;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.Money;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.schema.tables.records.OutboxEventsRecord;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.store.database.PlainSql;
+import java.time.Instant;
+import java.util.UUID;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes outgoing events, each in the transaction of the change that it reports. They are delivered later, at least
+ * once.
+ */
+public final class OutboxWriter {
+    private OutboxWriter() {}
+
+    /**
+     * Writes an event about a refund. {@code moved}: the amount paid, which may differ from the requested one; null if nothing was paid.
+     */
+    public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
+        insert(sql, row.getScope(), row.getId(), type, payload(row, moved), row.getUpdatedAt());
+    }
+
+    /**
+     * Writes an event about money that left a payment outside our refunds. Its {@code job_id}, which orders events, is the negated outflow
+     * id.
+     */
+    public static void publish(DSLContext sql, String type, OutflowsRecord row, Outflow.State state, Instant now) {
+        ObjectNode money = JsonNodeFactory.instance.objectNode();
+        money.put("scope", row.getScope());
+        money.put("payment_id", row.getPaymentId());
+        money.put("provider", row.getProvider());
+        money.put("kind", row.getKind());
+        money.put("reference", row.getReference());
+        money.put("state", state.word());
+        money.put("amount_minor", row.getAmountMinor());
+        money.put("currency", row.getCurrency());
+        money.put("source", row.getSource());
+        money.put("created_at", text(row.getCountedAt()));
+        money.put("updated_at", text(now));
+        insert(
+                sql,
+                row.getScope(),
+                -row.getId(),
+                type,
+                money.removeIf(JsonNode::isNull).toString(),
+                now);
+    }
+
+    /** Writes an event about a batch. All batch events have the {@code job_id} 0, so each caller gets its own in order. */
+    public static void publishBatch(DSLContext sql, String type, String scope, ObjectNode batch, Instant now) {
+        insert(sql, scope, 0, type, batch.toString(), now);
+    }
+
+    private static void insert(DSLContext sql, String scope, long jobId, String type, String payload, Instant at) {
+        var event = new OutboxEventsRecord();
+        event.setEventId(UUID.randomUUID().toString());
+        event.setScope(scope);
+        event.setJobId(jobId);
+        event.setType(type);
+        event.setPayload(payload);
+        event.setCreatedAt(at);
+        PlainSql.insertOrDefer(sql, event);
+    }
+
+    // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.
+    private static String payload(RefundJobsRecord row, @Nullable Money moved) {
+        boolean isOpen = row.getClosedAt() == null;
+        ObjectNode refund = JsonNodeFactory.instance.objectNode();
+        refund.put("operation_key", row.getOperationKey());
+        refund.put("scope", row.getScope());
+        refund.put("payment_id", row.getPaymentId());
+        refund.put("batch_id", row.getBatchId());
+        refund.put("provider", row.getProvider());
+        refund.put("amount_minor", row.getAmountMinor());
+        refund.put("moved_minor", moved == null ? null : moved.minor());
+        refund.put(
+                "moved_currency",
+                moved == null || moved.currency().equals(row.getCurrency()) ? null : moved.currency());
+        refund.put("currency", row.getCurrency());
+        refund.put("state", row.getState());
+        refund.put("next_action", isOpen ? row.getNextAction() : null);
+        refund.put("attempt", row.getAttempt());
+        refund.put("pending_reason", row.getPendingReason());
+        refund.put("review_reason", row.getReviewReason());
+        refund.put("failure_code", row.getFailureCode());
+        refund.put("provider_key", row.getProviderKey());
+        refund.put("provider_refund_id", row.getProviderRefundId());
+        refund.put("first_sent_at", text(row.getFirstSentAt()));
+        refund.put("next_run_at", isOpen ? text(row.getNextRunAt()) : null);
+        refund.put("created_at", text(row.getCreatedAt()));
+        refund.put("updated_at", text(row.getUpdatedAt()));
+        refund.put("closed_at", text(row.getClosedAt()));
+        return refund.removeIf(JsonNode::isNull).toString();
+    }
+
+    private static @Nullable String text(@Nullable Instant time) {
+        return time == null ? null : time.toString();
+    }
+}

@@ -1,0 +1,321 @@
+package dev.refundfence.store.payment;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.store.database.PlainSql;
+import dev.refundfence.store.review.Resolution;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.DataType;
+import org.jooq.Field;
+import org.jooq.Record;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jooq.impl.SQLDataType;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a payment's rows as {@link PaymentBooks}, in the current transaction. Changes go through {@link LockedPayment}. */
+public final class PaymentTables {
+
+    /** Selects the approved proposals to send a refund. */
+    public static final Condition IS_APPROVED_SEND =
+            REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_WORD).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
+
+    private static final Field<Long> NEWEST_REFUND_SHOWN_TO_APPROVER = DSL.coalesce(
+                    DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_ID_SHOWN_TO_APPROVER))
+                            .from(REVIEW_RESOLUTIONS)
+                            .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))),
+                    REFUND_JOBS.NEWEST_CHECKED)
+            .as("newest_id_shown_to_approver");
+
+    private static final Field<Boolean> NO_SEND_EXECUTED = aggregateOfSends(
+                    "MIN(COALESCE(outcome, '') IN ('not_sent', 'declined'))", SQLDataType.BOOLEAN)
+            .as("turned_away");
+    private static final Field<Boolean> SENT_WITHOUT_KEY =
+            aggregateOfSends("COUNT(refunded_minor) > 0", SQLDataType.BOOLEAN).as("took_turn");
+    private static final Field<Instant> LAST_UNANSWERED_AT = aggregateOfSends(
+                    "MAX(IF(COALESCE(outcome, 'unknown') = 'unknown', called_at, NULL))",
+                    REFUND_JOBS.CREATED_AT.getDataType())
+            .as("last_unanswered_at");
+
+    private static final List<Field<?>> REFUND_COLUMNS = List.of(
+            NEWEST_REFUND_SHOWN_TO_APPROVER,
+            NO_SEND_EXECUTED,
+            SENT_WITHOUT_KEY,
+            LAST_UNANSWERED_AT,
+            REFUND_JOBS.ID,
+            REFUND_JOBS.PAYMENT_ID,
+            REFUND_JOBS.OPERATION_KEY,
+            REFUND_JOBS.AMOUNT_MINOR,
+            REFUND_JOBS.CURRENCY,
+            REFUND_JOBS.CREATED_AT,
+            REFUND_JOBS.CLOSED_AT,
+            REFUND_JOBS.BATCH_ID,
+            REFUND_JOBS.UPLOADED_AT,
+            REFUND_JOBS.REQUESTED_BY,
+            REFUND_JOBS.STATE,
+            REFUND_JOBS.FIRST_SENT_AT,
+            REFUND_JOBS.REFUSED,
+            REFUND_JOBS.ENDED_UNPAID,
+            REFUND_JOBS.FAILURE_CODE,
+            REFUND_JOBS.PROVIDER_REFUND_ID,
+            REFUND_JOBS.MOVED_MINOR,
+            REFUND_JOBS.MOVED_CURRENCY);
+
+    private PaymentTables() {}
+
+    /** A subquery that aggregates over the sends that the selected refund has begun. */
+    private static <T> Field<T> aggregateOfSends(String aggregate, DataType<T> type) {
+        return DSL.field(
+                "(SELECT " + aggregate
+                        + " FROM refund_attempts WHERE job_id = {0} AND kind = 'send' AND called_at IS NOT NULL)",
+                type,
+                REFUND_JOBS.ID);
+    }
+
+    public static Payment toPayment(PaymentsRecord row) {
+        return new Payment(
+                new Scope(row.getScope()),
+                row.getPaymentId(),
+                providerRef(row),
+                new Money(row.getCapturedMinor(), row.getCurrency()));
+    }
+
+    /** The row for a payment that is not stored yet, with a zero balance and without {@code created_at}. */
+    public static PaymentsRecord newRow(Payment payment) {
+        var row = new PaymentsRecord();
+        row.setScope(payment.scope().value());
+        row.setPaymentId(payment.paymentId());
+        LockedPayment.setRegistration(row, payment);
+        row.setReservedMinor(0L);
+        row.setRefundedMinor(0L);
+        row.setOutsideMinor(0L);
+        row.setExcessMinor(0L);
+        row.setMarkedDisputed(false);
+        row.setDisputeOpen(false);
+        row.setReadVersion(0L);
+        row.setPlain(true);
+        return row;
+    }
+
+    /** Reads those of the caller's payments that are registered, without a lock. */
+    public static List<PaymentsRecord> findAll(DSLContext sql, String scope, Collection<String> paymentIds) {
+        return sql.fetch(PAYMENTS, PAYMENTS.SCOPE.eq(scope), PAYMENTS.PAYMENT_ID.in(paymentIds));
+    }
+
+    public static Payment.ProviderRef providerRef(PaymentsRecord payment) {
+        return new Payment.ProviderRef(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
+    }
+
+    /** Selects the payment's rows in {@code refund_jobs}. */
+    public static Condition refundsOf(PaymentsRecord payment) {
+        return REFUND_JOBS.SCOPE.eq(payment.getScope()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
+    }
+
+    public static Condition isPayment(String scope, String paymentId) {
+        return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
+    }
+
+    /** Selects the payment's rows in a table that has the columns provider, provider_account and provider_payment_id. */
+    public static Condition isPayment(Table<?> table, Payment.ProviderRef payment) {
+        return DSL.condition(
+                "{0}.provider = {1} AND {0}.provider_account = {2} AND {0}.provider_payment_id = {3}",
+                table, payment.provider(), payment.account(), payment.providerPaymentId());
+    }
+
+    /** Reads the payment without a lock, so never move money because of the result. Null if this caller has no such payment. */
+    public static @Nullable PaymentsRecord find(DSLContext sql, String scope, String paymentId) {
+        return sql.selectFrom(PAYMENTS).where(isPayment(scope, paymentId)).fetchOne();
+    }
+
+    /** The minor units that the payment's refunds reserve while they await an approval. */
+    public static long minorAwaitingApproval(DSLContext sql, PaymentsRecord payment) {
+        return sql.select(DSL.coalesce(DSL.sum(REFUND_JOBS.AMOUNT_MINOR), BigDecimal.ZERO))
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(refundsOf(payment))
+                .and(REFUND_JOBS.APPROVAL_REQUIRED.isTrue())
+                .and(REFUND_JOBS.APPROVED_DIGEST.isNull())
+                .and(REFUND_JOBS.CLOSED_AT.isNull())
+                .andNotExists(DSL.selectOne()
+                        .from(REVIEW_RESOLUTIONS)
+                        .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), IS_APPROVED_SEND))
+                .fetchSingle(sum -> sum.value1().longValueExact());
+    }
+
+    /** The sum of the payment's open and succeeded refunds that need no approval, in minor units. */
+    public static long minorWithoutApproval(DSLContext sql, PaymentsRecord payment) {
+        return Objects.requireNonNull(PlainSql.query(
+                sql,
+                "SELECT COALESCE(SUM(amount_minor), 0) FROM refund_jobs FORCE INDEX (ix_refund_jobs_payment) WHERE scope = ?"
+                        + " AND payment_id = ? AND NOT approval_required AND (closed_at IS NULL OR state = 'succeeded')",
+                row -> row.getLong(1),
+                payment.getScope(),
+                payment.getPaymentId()));
+    }
+
+    /** Copies the sums of the books into the payment's balance columns. Does not write the row. */
+    public static void setBalance(PaymentsRecord payment, PaymentBooks books) {
+        PaymentBooks.Sums sums = books.sums();
+        payment.setReservedMinor(sums.reserved());
+        payment.setRefundedMinor(sums.refunded());
+        payment.setOutsideMinor(sums.outside());
+        payment.setExcessMinor(sums.excess());
+        payment.setPlain(books.isPlain());
+    }
+
+    /**
+     * The books of a locked, {@linkplain PaymentBooks#isPlain plain} payment. Reads only the refunds whose column {@code summed} is false,
+     * and the refund with this id. The amounts of all other refunds are taken from the payment's stored balance.
+     */
+    static PaymentBooks summedBooks(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
+        var read = sql.select(REFUND_COLUMNS)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(refundsOf(payment))
+                .and(REFUND_JOBS.SUMMED.eq(false))
+                .union(DSL.select(REFUND_COLUMNS).from(REFUND_JOBS).where(REFUND_JOBS.ID.eq(refundId)));
+        List<PaymentBooks.Refund> refunds = read.fetch(PaymentTables::toRefund).stream()
+                .sorted(Comparator.comparingLong(PaymentBooks.Refund::id))
+                .toList();
+        List<Outflow> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(Outflows.ofPayment(payment.getScope(), payment.getPaymentId()))
+                .and(OUTFLOWS.JOB_ID
+                        .isNull()
+                        .or(OUTFLOWS.JOB_ID.in(
+                                refunds.stream().map(PaymentBooks.Refund::id).toList())))
+                .orderBy(OUTFLOWS.ID)
+                .fetch(Outflows::toOutflow);
+        return summedBooks(payment, refunds, outflows);
+    }
+
+    // No suspect_answers are read: they are about money that may have paid a debt twice, and a plain payment has none.
+    static PaymentBooks summedBooks(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
+        return readBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
+                .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
+    }
+
+    private static PaymentBooks readBooks(
+            PaymentsRecord payment,
+            List<PaymentBooks.Refund> refunds,
+            List<Outflow> outflows,
+            List<PaymentBooks.SameDebtAnswer> answers,
+            PaymentBooks.ReadState read) {
+        return new PaymentBooks(
+                new Money(payment.getCapturedMinor(), payment.getCurrency()),
+                payment.getFirstRefusedAt(),
+                refunds,
+                outflows,
+                answers,
+                PaymentBooks.SummedRefunds.NONE,
+                read);
+    }
+
+    /** Reads all of the payment's books. They are consistent if the payment is locked. */
+    public static PaymentBooks readBooks(DSLContext sql, PaymentsRecord payment) {
+        return Objects.requireNonNull(
+                readBooks(sql, payment.getScope(), List.of(payment)).get(payment.getPaymentId()));
+    }
+
+    /** Reads the books of several payments of one caller. Returns them by payment id. */
+    public static Map<String, PaymentBooks> readBooks(DSLContext sql, String scope, List<PaymentsRecord> payments) {
+        List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
+        // Outflows are read before refunds, so that even without the lock every outflow finds the refund that it pays.
+        Map<String, List<Outflow>> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(OUTFLOWS.SCOPE.eq(scope), OUTFLOWS.PAYMENT_ID.in(ids))
+                .orderBy(OUTFLOWS.ID)
+                .fetchGroups(OUTFLOWS.PAYMENT_ID, Outflows::toOutflow);
+        Map<String, List<PaymentBooks.Refund>> refunds = sql.select(REFUND_COLUMNS)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(ids))
+                .orderBy(REFUND_JOBS.ID)
+                .fetchGroups(REFUND_JOBS.PAYMENT_ID, PaymentTables::toRefund);
+        Map<String, List<PaymentBooks.SameDebtAnswer>> answers = sql.selectFrom(SUSPECT_ANSWERS)
+                .where(SUSPECT_ANSWERS.SCOPE.eq(scope), SUSPECT_ANSWERS.PAYMENT_ID.in(ids))
+                .fetchGroups(
+                        SUSPECT_ANSWERS.PAYMENT_ID,
+                        row -> new PaymentBooks.SameDebtAnswer(
+                                row.getJobId(), row.getOutflowId(), row.getOtherJobId(), row.getPaid(), row.getAt()));
+        return payments.stream()
+                .collect(Collectors.toMap(
+                        PaymentsRecord::getPaymentId,
+                        payment -> readBooks(
+                                payment,
+                                refunds.getOrDefault(payment.getPaymentId(), List.of()),
+                                outflows.getOrDefault(payment.getPaymentId(), List.of()),
+                                answers.getOrDefault(payment.getPaymentId(), List.of()),
+                                PaymentReads.requestState(sql, payment))));
+    }
+
+    /** The amount that the caller was last told the provider has paid for this refund, even if it came back since; null if none. */
+    public static @Nullable Money movedAmount(Record job) {
+        Long minor = job.get(REFUND_JOBS.MOVED_MINOR);
+        return minor == null
+                ? null
+                : new Money(
+                        minor,
+                        Objects.requireNonNullElse(job.get(REFUND_JOBS.MOVED_CURRENCY), job.get(REFUND_JOBS.CURRENCY)));
+    }
+
+    private static PaymentBooks.Refund toRefund(Record row) {
+        return toRefund(
+                row,
+                row.get(NEWEST_REFUND_SHOWN_TO_APPROVER),
+                Boolean.TRUE.equals(row.get(NO_SEND_EXECUTED)),
+                row.get(SENT_WITHOUT_KEY),
+                row.get(LAST_UNANSWERED_AT));
+    }
+
+    /** A row of {@code refund_jobs} as the books have it. {@link PaymentBooks.Refund} explains the other parameters. */
+    // Column by column, because Record.into(REFUND_JOBS) searches slowly for every column that was not selected.
+    public static PaymentBooks.Refund toRefund(
+            Record row,
+            @Nullable Long newestShown,
+            boolean turnedAway,
+            boolean tookTurn,
+            @Nullable Instant lastUnansweredAt) {
+        RefundState state = RefundState.of(row.get(REFUND_JOBS.STATE));
+        long amountMinor = row.get(REFUND_JOBS.AMOUNT_MINOR);
+        Long batchId = row.get(REFUND_JOBS.BATCH_ID);
+        return new PaymentBooks.Refund(
+                row.get(REFUND_JOBS.ID),
+                row.get(REFUND_JOBS.OPERATION_KEY),
+                amountMinor,
+                row.get(REFUND_JOBS.CREATED_AT),
+                newestShown,
+                state,
+                row.get(REFUND_JOBS.REQUESTED_BY) != null,
+                row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
+                turnedAway,
+                tookTurn,
+                lastUnansweredAt,
+                row.get(REFUND_JOBS.REFUSED),
+                row.get(REFUND_JOBS.ENDED_UNPAID),
+                TransitionCause.PAID_ANOTHER_WAY.word().equals(row.get(REFUND_JOBS.FAILURE_CODE)),
+                state == RefundState.SUCCEEDED
+                        ? new PaymentBooks.Booking(
+                                row.get(REFUND_JOBS.PROVIDER_REFUND_ID),
+                                Objects.requireNonNullElse(
+                                        movedAmount(row), new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
+                                row.get(REFUND_JOBS.CLOSED_AT))
+                        : null,
+                batchId == null ? null : new PaymentBooks.InBatch(batchId, row.get(REFUND_JOBS.UPLOADED_AT)));
+    }
+}

@@ -1,0 +1,350 @@
+package dev.refundfence.store.review;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.core.Worded;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.HoldReason;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.Suspects;
+import dev.refundfence.schema.tables.records.CasesRecord;
+import dev.refundfence.schema.tables.records.PaymentsRecord;
+import dev.refundfence.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.store.job.Holds;
+import dev.refundfence.store.job.Jobs;
+import dev.refundfence.store.job.RefundHistory;
+import dev.refundfence.store.job.Waits;
+import dev.refundfence.store.payment.PaymentTables;
+import dev.refundfence.store.payment.Cases;
+import dev.refundfence.store.payment.DisputeReports;
+import dev.refundfence.store.payment.Disputes;
+import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.Outflows;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Record1;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts that a decision rests on. They are consistent if the payment was locked before they were read.
+ *
+ * @param job the refund; null for a decision about the payment
+ * @param newestResolution the newest resolution that an operator chose for the same refund or payment; null if there is none
+ */
+record DecisionFacts(
+        DSLContext sql,
+        PaymentsRecord payment,
+        PaymentBooks books,
+        List<CasesRecord> cases,
+        @Nullable RefundHistory job,
+        @Nullable ReviewResolutionsRecord newestResolution) {
+
+    private static final int VERSION_LENGTH = 32;
+
+    static DecisionFacts of(LockedPayment payment, @Nullable RefundHistory job) {
+        return read(payment.sql, payment.row, payment.allBooks(), job);
+    }
+
+    /** Reads the facts without a lock, for display. */
+    static DecisionFacts readWithoutLock(DSLContext sql, PaymentsRecord payment, @Nullable RefundHistory job) {
+        return read(sql, payment, PaymentTables.readBooks(sql, payment), job);
+    }
+
+    private static DecisionFacts read(
+            DSLContext sql, PaymentsRecord payment, PaymentBooks books, @Nullable RefundHistory job) {
+        ReviewResolutionsRecord newest = sql.selectFrom(REVIEW_RESOLUTIONS)
+                .where(isAbout(payment, job), REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND_WORD))
+                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                .limit(1)
+                .fetchOne();
+        return new DecisionFacts(sql, payment, books, Cases.findAll(sql, payment), job, newest);
+    }
+
+    /** Reads the facts again, after this transaction has changed something. */
+    DecisionFacts readAgain() {
+        lockedPayment().flush();
+        return of(lockedPayment(), job);
+    }
+
+    /** The locked payment. Do not call it after {@link #readWithoutLock}, which must take no lock. */
+    LockedPayment lockedPayment() {
+        return LockedPayment.lockExisting(sql, payment.getScope(), payment.getPaymentId());
+    }
+
+    boolean disputed() {
+        return Disputes.isDisputed(payment);
+    }
+
+    /** Selects the resolutions about the same refund or payment. */
+    Condition resolutions() {
+        return isAbout(payment, job);
+    }
+
+    private static Condition isAbout(PaymentsRecord payment, @Nullable RefundHistory job) {
+        return REVIEW_RESOLUTIONS
+                .SCOPE
+                .eq(payment.getScope())
+                .and(REVIEW_RESOLUTIONS.PAYMENT_ID.eq(payment.getPaymentId()))
+                .and(
+                        job == null
+                                ? REVIEW_RESOLUTIONS.JOB_ID.isNull()
+                                : REVIEW_RESOLUTIONS.JOB_ID.eq(job.row().getId()));
+    }
+
+    /** The refund's row. Like every method that needs the refund, it throws for a decision about the payment. */
+    RefundJobsRecord refundRow() {
+        return Objects.requireNonNull(job).row();
+    }
+
+    RefundHistory history() {
+        return Objects.requireNonNull(job);
+    }
+
+    Money requestedAmount() {
+        return Jobs.amount(refundRow());
+    }
+
+    /** Whether two operators have confirmed a transfer for the refund. */
+    boolean isTransferConfirmed() {
+        return ownOutflows(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
+    }
+
+    /** The outflows of this kind that pay the refund and are not reversed. */
+    List<Outflow> ownOutflows(Outflow.Kind kind) {
+        return books.outflowsOf(refund()).stream()
+                .filter(outflow -> outflow.kind() == kind)
+                .toList();
+    }
+
+    PaymentBooks.Refund refund() {
+        return books.refund(refundRow().getId());
+    }
+
+    Suspects suspects() {
+        return books.suspects(refund());
+    }
+
+    /** Null unless the payment has an outflow with this id. */
+    @Nullable
+    Outflow outflow(@Nullable Long id) {
+        return books.outflows().stream()
+                .filter(outflow -> Objects.equals(id, outflow.id()))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Whether the case's refund has paid the customer less than the caller was told, ignoring the payment's other outflows. */
+    boolean isUnderpaid(CasesRecord named) {
+        return named.getJobId() != null
+                && (books.shortfall(books.refund(named.getJobId()), List.of()) != 0
+                        || CaseReason.NOT_PAID_AFTER_ALL.word().equals(named.getReason()));
+    }
+
+    /** Null unless the payment has a case with this id. */
+    @Nullable
+    CasesRecord storedCase(@Nullable Long id) {
+        return cases.stream()
+                .filter(stored -> stored.getId().equals(id))
+                .findAny()
+                .orElse(null);
+    }
+
+    List<ReviewState.OpenDispute> openDisputes() {
+        return payment.getDisputeOpen()
+                ? DisputeReports.openReports(sql, payment).stream()
+                        .map(open -> new ReviewState.OpenDispute(
+                                open.getDisputeId(), DisputeReports.amount(open), open.getReceivedAt()))
+                        .toList()
+                : List.of();
+    }
+
+    /** Null unless the payment has an open dispute with this id. */
+    ReviewState.@Nullable OpenDispute openDispute(@Nullable String id) {
+        return openDisputes().stream()
+                .filter(open -> open.id().equals(id))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** The money that a resolution with these details is about. Null if the outflow or the case that they name is gone. */
+    @Nullable
+    Money amount(Proposal.Details details) {
+        if (job != null) {
+            return details.moved(Jobs.amount(job.row()));
+        }
+        Outflow outflow = outflow(details.outflow());
+        if (outflow != null) {
+            return new Money(books.countedMinor(outflow), payment.getCurrency());
+        }
+        ReviewState.OpenDispute won = details.movedMinor() == null ? openDispute(details.disputeId()) : null;
+        if (won != null) {
+            return Objects.requireNonNullElse(
+                    won.amount(), new Money(payment.getCapturedMinor(), payment.getCurrency()));
+        }
+        CasesRecord stored = storedCase(details.caseId());
+        Long minor = stored == null ? details.movedMinor() : stored.getAmountMinor();
+        return minor == null ? null : new Money(minor, payment.getCurrency());
+    }
+
+    private List<Outflow> outflows() {
+        return books.outflows().stream()
+                .filter(outflow -> job == null || job.row().getId().equals(outflow.paysRefundId()))
+                .toList();
+    }
+
+    private List<Outflow> shownSuspects() {
+        return job == null
+                ? List.of()
+                : Stream.concat(
+                                Stream.concat(suspects().candidatePayouts().stream(), suspects().dismissedOutflows().stream()),
+                                books.awaitedOutflows().stream()
+                                        .filter(outflow -> !job.row().getId().equals(outflow.paysRefundId())))
+                        .toList();
+    }
+
+    private List<String> laterRefunds() {
+        return job == null
+                ? List.of()
+                : suspects().possibleDuplicates().stream()
+                        .map(PaymentBooks.Refund::operationKey)
+                        .toList();
+    }
+
+    private List<CasesRecord> ownCases() {
+        return cases.stream()
+                .filter(stored -> job == null || job.row().getId().equals(stored.getJobId()))
+                .toList();
+    }
+
+    /** A digest of the facts that an operator sees. It has times and counts, so it changes even if money came back and left again. */
+    String version() {
+        List<@Nullable Object> facts = new ArrayList<>();
+        Collections.addAll(
+                facts,
+                payment.getScope(),
+                payment.getPaymentId(),
+                disputed(),
+                payment.getReadVersion(),
+                DisputeReports.eventDates(sql, payment),
+                newestResolution == null ? null : newestResolution.getId(),
+                Stream.concat(outflows().stream(), shownSuspects().stream())
+                        .map(outflow -> outflow.fingerprint() + " " + outflow.confirmedAt())
+                        .toList(),
+                laterRefunds(),
+                ownCases().stream()
+                        .map(stored -> stored.getId() + " " + stored.getAccepted())
+                        .toList());
+        if (job != null) {
+            RefundJobsRecord row = job.row();
+            Collections.addAll(
+                    facts,
+                    row.getId(),
+                    row.getState(),
+                    row.getAttempt(),
+                    job.observations().size());
+        } else {
+            Collections.addAll(facts, countOutflowEvents(), countDisputeLines());
+        }
+        return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
+    }
+
+    /** Part of the version: a webhook that changes no outflow may still be newer than what the operator saw at the provider. */
+    private int countOutflowEvents() {
+        return sql.selectCount()
+                .from(OUTFLOWS)
+                .join(PROVIDER_OBSERVATIONS)
+                .on(PROVIDER_OBSERVATIONS.PROVIDER.eq(OUTFLOWS.PROVIDER))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(OUTFLOWS.PROVIDER_ACCOUNT))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
+                .where(Outflows.ofPayment(payment.getScope(), payment.getPaymentId()))
+                .and(PROVIDER_OBSERVATIONS.KIND.eq(Outflow.Source.EVENT.word()))
+                .fetchSingle(Record1::value1);
+    }
+
+    /** Part of the version too: a further settlement line may mean that a dispute's money came back or left again. */
+    private int countDisputeLines() {
+        return sql.fetchCount(
+                OUTFLOWS.join(SETTLEMENT_LINES).on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE)),
+                Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
+                OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()));
+    }
+
+    /**
+     * Whether the proposal can still be approved. An operator's proposal lapses when the {@link #version} changes. A proposal to send lasts
+     * while the refund is open and unchanged, because nobody would propose it again; its {@link #effect} shows what else has changed.
+     */
+    boolean isCurrent(ReviewResolutionsRecord proposal) {
+        return switch (proposal.getStatus()) {
+            case Resolutions.WAITING -> proposal.getVersion().equals(version());
+            case Resolutions.REQUESTED ->
+                !refund().state().isClosed()
+                        && proposal.getRequestHash().equals(Holds.approvalDigest(refundRow(), payment.getProviderPaymentId()));
+            default -> false;
+        };
+    }
+
+    OtherMoney otherMoney() {
+        return job == null ? OtherMoney.NONE : OtherMoney.of(books, refund(), payment.getOutsideMinor());
+    }
+
+    /** The effect text that an approval of this waiting proposal must quote. */
+    String effect(ReviewResolutionsRecord proposal) {
+        return proposal.getStatus().equals(Resolutions.REQUESTED)
+                ? SendProposal.effect(refundRow(), otherMoney())
+                : proposal.getEffect();
+    }
+
+    /** The proposal that can be approved now; null if there is none. */
+    private @Nullable ReviewResolutionsRecord approvableProposal() {
+        if (job != null && Waits.hold(refundRow()) == HoldReason.APPROVAL) {
+            return sql.selectFrom(REVIEW_RESOLUTIONS)
+                    .where(resolutions(), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED))
+                    .orderBy(REVIEW_RESOLUTIONS.ID.desc())
+                    .limit(1)
+                    .fetchOne();
+        }
+        return newestResolution != null && isCurrent(newestResolution) ? newestResolution : null;
+    }
+
+    ReviewState reviewState(List<ReviewState.Choice> choices) {
+        ReviewResolutionsRecord proposal = approvableProposal();
+        return new ReviewState(
+                version(),
+                choices,
+                outflows().stream().map(books::entry).toList(),
+                shownSuspects().stream().map(books::entry).toList(),
+                laterRefunds(),
+                otherMoney(),
+                disputed(),
+                openDisputes(),
+                ownCases().stream().map(this::toStoredCase).toList(),
+                proposal == null ? null : proposal.getId(),
+                proposal == null ? null : effect(proposal));
+    }
+
+    private ReviewState.StoredCase toStoredCase(CasesRecord row) {
+        return new ReviewState.StoredCase(
+                row.getId(),
+                Worded.parse(CaseReason.class, row.getReason()),
+                row.getJobId() == null
+                        ? null
+                        : sql.fetchValue(REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.ID.eq(row.getJobId())),
+                row.getOutflowId(),
+                row.getAmountMinor(),
+                row.getOpenedAt(),
+                row.getAccepted());
+    }
+}

@@ -1,0 +1,63 @@
+package dev.refundfence.store.review;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.rules.CaseReason;
+import dev.refundfence.rules.PaymentBooks;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an operator decides on: the facts about a refund or a payment, and the choices that they leave.
+ *
+ * @param version a digest of these facts, which a proposal must quote so that it is refused if they have changed
+ * @param choices the resolutions that apply, the safest first
+ * @param outflows those that pay the refund, or all of the payment; the oldest first
+ * @param suspects the other outflows that may have paid the refund's debt; {@code already_paid} names a confirmed one
+ * @param laterRefunds the operation keys of other refunds that may be for the same debt
+ * @param otherMoney what else has left the refund's payment; {@link OtherMoney#NONE} if this is about a payment
+ * @param openDisputes the payment's disputes that its provider reports as open
+ * @param cases those of the refund, or all of the payment
+ * @param proposal the id of the proposal that can be approved now; null if there is none
+ * @param effect what its approval must repeat; null if there is no such proposal
+ */
+public record ReviewState(
+        String version,
+        List<Choice> choices,
+        List<PaymentBooks.OutflowEntry> outflows,
+        List<PaymentBooks.OutflowEntry> suspects,
+        List<String> laterRefunds,
+        OtherMoney otherMoney,
+        boolean disputed,
+        List<OpenDispute> openDisputes,
+        List<StoredCase> cases,
+        @Nullable Long proposal,
+        @Nullable String effect) {
+
+    /**
+     * A resolution that applies.
+     *
+     * @param needsApproval whether a second operator must approve it; {@code confirm_succeeded} may need one even if this is false,
+     *     depending on its details
+     * @param obstacle why it would be refused now; null if it may be offered
+     */
+    public record Choice(Resolution resolution, boolean needsApproval, ResolutionAnswer.@Nullable Refused obstacle) {}
+
+    /** A case (a question for operators). {@code operationKey} and {@code outflow} may be null; the amount is in the payment's currency. */
+    public record StoredCase(
+            long id,
+            CaseReason reason,
+            @Nullable String operationKey,
+            @Nullable Long outflow,
+            long amountMinor,
+            Instant since,
+            boolean accepted) {}
+
+    /** An open dispute. {@code amount} is null if the provider named none. {@code since}: when its newest report came. */
+    public record OpenDispute(String id, @Nullable Money amount, Instant since) {}
+
+    /** The choices without an obstacle. */
+    public List<Choice> offered() {
+        return choices.stream().filter(choice -> choice.obstacle() == null).toList();
+    }
+}

@@ -1,0 +1,153 @@
+package dev.refundfence.store.settlement;
+
+import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.schema.Tables.PAYMENTS;
+import static dev.refundfence.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.schema.tables.records.OutflowsRecord;
+import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.settlement.Statement.InBooks;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.SelectField;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the refunds and outflows in our records that match settlement lines of one account. The queries force their index, because several
+ * indexes begin with provider and account, and the server only estimates which is best for a long IN list.
+ */
+record RecordMatcher(DSLContext sql, String provider, String account) {
+
+    /**
+     * A refund in our records.
+     *
+     * @param inBooks the refund as a statement shows it. Its state is as in {@code refund_jobs}, or {@code reported} for an unconfirmed
+     *     outside refund. Its amount is the booked one, or else the requested one
+     * @param providerRefundId null while it is unknown
+     * @param bookedAt null unless it was booked
+     */
+    record Refund(
+            InBooks inBooks,
+            @Nullable String providerRefundId,
+            @Nullable Instant bookedAt) {}
+
+    /** Selects a row of {@code refund_jobs} as a statement shows it, with the requested amount where the booked amount is null. */
+    static SelectField<InBooks> selectInBooks(Field<Long> bookedMinor, Field<String> bookedCurrency) {
+        return DSL.row(
+                        REFUND_JOBS.SCOPE,
+                        REFUND_JOBS.OPERATION_KEY,
+                        REFUND_JOBS.PAYMENT_ID,
+                        REFUND_JOBS.STATE,
+                        DSL.coalesce(bookedMinor, REFUND_JOBS.AMOUNT_MINOR),
+                        DSL.coalesce(bookedCurrency, REFUND_JOBS.CURRENCY))
+                .mapping((scope, key, paymentId, state, minor, currency) ->
+                        new InBooks(scope, key, paymentId, state, new Money(minor, currency)));
+    }
+
+    /** Our refunds for these lines, by the line's refund id. They are matched by that id, else by our provider key, else by an outflow. */
+    Map<String, Refund> findRefunds(List<SettlementLine> lines) {
+        Map<String, Refund> found = findRefundsBy(
+                REFUND_JOBS.PROVIDER_REFUND_ID,
+                REFUND_JOBS.forceIndex("uk_refund_jobs_provider_refund_id"),
+                lines.stream().map(SettlementLine::providerRefundId).collect(Collectors.toSet()));
+        List<SettlementLine> left = lines.stream()
+                .filter(line -> !found.containsKey(line.providerRefundId()))
+                .toList();
+        if (left.isEmpty()) {
+            return found;
+        }
+        Map<String, Refund> byKey = findRefundsBy(
+                REFUND_JOBS.PROVIDER_KEY,
+                REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"),
+                left.stream()
+                        .map(SettlementLine::providerKey)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.toSet()));
+        for (SettlementLine line : left) {
+            Refund refund = byKey.get(line.providerKey());
+            if (refund != null) {
+                found.putIfAbsent(line.providerRefundId(), refund);
+            }
+        }
+        findRefundsByOutflow(left).forEach(found::putIfAbsent);
+        return found;
+    }
+
+    private Map<String, Refund> findRefundsByOutflow(List<SettlementLine> lines) {
+        Map<String, Money> amounts = new HashMap<>();
+        lines.forEach(line -> amounts.put(line.providerRefundId(), line.amount()));
+        Table<?> outflows = OUTFLOWS.forceIndex("uk_outflows_once");
+        Condition refunds = Outflows.ofAccount(provider, account, Outflow.Kind.REFUND);
+        // refund_jobs has the provider's id only once the refund is booked or pending, but its outflow may have it
+        // earlier.
+        Map<String, Refund> found = findRefundsBy(
+                OUTFLOWS.REFERENCE,
+                outflows.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID), refunds),
+                amounts.keySet());
+        // Skip an outflow that never counted and has no proof: only the line of a failed refund has created it.
+        outflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
+                .filter(row -> row.getScope() != null && (row.getCountedAt() != null || row.getProven() != null))
+                .forEach(row -> found.putIfAbsent(
+                        row.getReference(), toOutsideRefund(row, Objects.requireNonNull(amounts.get(row.getReference())))));
+        return found;
+    }
+
+    /** The outflows that have these ids, by their id. Their payments need not be registered. */
+    Map<String, OutflowsRecord> outflows(Outflow.Kind kind, Collection<String> references) {
+        if (references.isEmpty()) {
+            return Map.of();
+        }
+        return sql.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
+                .where(Outflows.ofAccount(provider, account, kind), OUTFLOWS.REFERENCE.in(references))
+                .fetchInto(OUTFLOWS)
+                .intoMap(OUTFLOWS.REFERENCE);
+    }
+
+    /** An outflow of a registered payment, shown as a refund that was made outside. {@code inFile} stands in for an unknown amount. */
+    static Refund toOutsideRefund(OutflowsRecord row, Money inFile) {
+        Outflow outflow = Outflows.toOutflow(row);
+        String state = outflow.isConfirmed() ? "succeeded" : outflow.counts() ? row.getState() : "failed";
+        Money amount = Objects.requireNonNullElse(outflow.amount(), inFile);
+        return new Refund(
+                new InBooks(row.getScope(), null, row.getPaymentId(), state, amount),
+                row.getReference(),
+                outflow.isConfirmed() ? row.getCountedAt() : null);
+    }
+
+    /** Whether one of the lines' payments is registered. */
+    boolean hasRegisteredPayment(List<SettlementLine> lines) {
+        return sql.fetchExists(
+                PAYMENTS.forceIndex("uk_payments_one_owner"),
+                PAYMENTS.PROVIDER.eq(provider),
+                PAYMENTS.PROVIDER_ACCOUNT.eq(account),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(lines.stream()
+                        .flatMap(line -> line.providerPaymentIds().stream())
+                        .toList()));
+    }
+
+    private Map<String, Refund> findRefundsBy(Field<String> column, Table<?> jobs, Collection<String> values) {
+        return sql.select(
+                        column.as("found_by"),
+                        selectInBooks(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.MOVED_CURRENCY),
+                        REFUND_JOBS.PROVIDER_REFUND_ID,
+                        DSL.when(REFUND_JOBS.MOVED_MINOR.isNotNull(), REFUND_JOBS.CLOSED_AT))
+                .from(jobs)
+                .where(REFUND_JOBS.PROVIDER.eq(provider))
+                .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account))
+                .and(column.in(values))
+                .fetchMap(row -> row.value1(), row -> new Refund(row.value2(), row.value3(), row.value4()));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.refundfence.store.settlement;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Worded;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.store.settlement.Statement.Count;
+import dev.refundfence.store.settlement.Statement.Difference;
+import dev.refundfence.store.settlement.Statement.Sum;
+import dev.refundfence.store.settlement.Statement.Total;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Adds up a statement in bounded memory. Not thread-safe. */
+final class StatementBuilder {
+
+    /** For each kind of difference, up to this many open ones and this many closed ones are listed. The rest are only counted. */
+    private static final int MAX_LISTED = 2_000;
+
+    /** The columns of a {@link Total}. */
+    enum Column {
+        REFUNDED_IN_FILE,
+        REFUNDED_IN_BOOKS,
+        CAME_BACK_IN_FILE,
+        CAME_BACK_IN_BOOKS,
+        CARRIED_OVER
+    }
+
+    private static final class Kind {
+        final List<Difference> open = new ArrayList<>();
+        final List<Difference> others = new ArrayList<>();
+        long count;
+        long openCount;
+    }
+
+    private final Map<String, Map<Column, Sum>> sums = new TreeMap<>();
+    private final Map<DifferenceKind, Kind> kinds = new EnumMap<>(DifferenceKind.class);
+    private long refundsBeforeSince;
+    private long amountsNotCompared;
+    private long bookedAfterLastRow;
+    private @Nullable Instant firstBooking;
+
+    void add(Column column, Money amount) {
+        sums.computeIfAbsent(amount.currency(), first -> new EnumMap<>(Column.class))
+                .merge(column, new Sum(1, amount.minor()), Sum::plus);
+    }
+
+    void add(ComparedRefund refund) {
+        for (SettlementLine line : refund.linesInFile()) {
+            if (line.status() != Status.FAILED) {
+                add(
+                        line.status() == Status.SUCCEEDED ? Column.REFUNDED_IN_FILE : Column.CAME_BACK_IN_FILE,
+                        line.amount());
+            }
+        }
+        RecordMatcher.Refund books = refund.recorded();
+        if (books == null || books.bookedAt() == null || !refund.isBooked()) {
+            return;
+        }
+        if (ComparedRefund.has(refund.linesInFile(), Status.SUCCEEDED)) {
+            add(Column.REFUNDED_IN_BOOKS, books.inBooks().amount());
+        }
+        if (ComparedRefund.has(refund.linesInFile(), Status.RETURNED)
+                && books.inBooks().state().equals("returned")) {
+            add(Column.CAME_BACK_IN_BOOKS, books.inBooks().amount());
+        }
+        if (!refund.linesInFile().getFirst().isComparableTo(books.inBooks().amount())) {
+            amountsNotCompared++;
+        }
+        if (firstBooking == null || books.bookedAt().isBefore(firstBooking)) {
+            firstBooking = books.bookedAt();
+        }
+    }
+
+    void add(Difference difference) {
+        Kind kind = kinds.computeIfAbsent(Worded.parse(DifferenceKind.class, difference.name()), first -> new Kind());
+        kind.count++;
+        kind.openCount += difference.open() ? 1 : 0;
+        List<Difference> listed = difference.open() ? kind.open : kind.others;
+        if (listed.size() < MAX_LISTED) {
+            listed.add(difference);
+        }
+    }
+
+    void addAfterLastRow(int refunds) {
+        bookedAfterLastRow += refunds;
+    }
+
+    void addBeforeSince() {
+        refundsBeforeSince++;
+    }
+
+    /** When the oldest of the file's refunds was booked in our records; null if none was. */
+    @Nullable
+    Instant firstBooking() {
+        return firstBooking;
+    }
+
+    Statement build(SettlementFile file, Instant now, Instant since, Instant until) {
+        List<Total> totals = new ArrayList<>();
+        sums.forEach((currency, sum) -> totals.add(new Total(
+                currency,
+                sum.getOrDefault(Column.REFUNDED_IN_FILE, Sum.ZERO),
+                sum.getOrDefault(Column.REFUNDED_IN_BOOKS, Sum.ZERO),
+                sum.getOrDefault(Column.CAME_BACK_IN_FILE, Sum.ZERO),
+                sum.getOrDefault(Column.CAME_BACK_IN_BOOKS, Sum.ZERO),
+                sum.getOrDefault(Column.CARRIED_OVER, Sum.ZERO))));
+        List<Count> counts = new ArrayList<>();
+        List<Difference> differences = new ArrayList<>();
+        kinds.forEach((name, kind) -> {
+            long notListed = kind.count - kind.open.size() - kind.others.size();
+            counts.add(new Count(name.word(), name.title(), name.advice(), kind.count, kind.openCount, notListed));
+            differences.addAll(kind.open);
+            differences.addAll(kind.others);
+        });
+        long open = counts.stream().mapToLong(Count::open).sum();
+        return new Statement(
+                file, now, since, until, open, totals, counts, differences, refundsBeforeSince, bookedAfterLastRow, amountsNotCompared);
+    }
+}

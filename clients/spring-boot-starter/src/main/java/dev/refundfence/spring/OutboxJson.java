@@ -1,0 +1,130 @@
+package dev.refundfence.spring;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts payments and refund requests to and from the JSON in the outbox's column {@code body}. Equal values give
+ * equal text, which is how the outbox recognises a repeat.
+ */
+final class OutboxJson {
+
+    private OutboxJson() {}
+
+    static String json(NewPayment payment) {
+        return write(body(payment));
+    }
+
+    static String json(NewRefund refund) {
+        Map<String, @Nullable Object> body = body(refund.paymentId(), refund.amount());
+        body.put("key", refund.key());
+        body.put("reason", refund.reason());
+        body.put("metadata", new TreeMap<>(refund.metadata()));
+        body.put("bulk", refund.bulk());
+        body.put("payment", refund.payment() == null ? null : json(refund.payment()));
+        return write(body);
+    }
+
+    static NewPayment payment(String json) {
+        Map<String, Object> body = read(json);
+        return new NewPayment(
+                text(body, "payment_id"),
+                text(body, "provider"),
+                (String) body.get("provider_account"),
+                text(body, "provider_payment_id"),
+                body.containsKey("minor") ? amount(body) : null,
+                body.get("earlier_refunds") instanceof List<?> entries
+                        ? entries.stream()
+                                .map(entry -> earlierRefund((Map<?, ?>) entry))
+                                .toList()
+                        : List.of());
+    }
+
+    static NewRefund refund(String json) {
+        Map<String, Object> body = read(json);
+        Map<String, String> metadata = new HashMap<>();
+        if (body.get("metadata") instanceof Map<?, ?> labels) {
+            labels.forEach((label, value) -> metadata.put((String) label, (String) value));
+        }
+        return new NewRefund(
+                text(body, "key"),
+                text(body, "payment_id"),
+                amount(body),
+                (String) body.get("reason"),
+                metadata,
+                Boolean.TRUE.equals(body.get("bulk")),
+                body.get("payment") instanceof String payment ? payment(payment) : null);
+    }
+
+    private static EarlierRefund earlierRefund(Map<?, ?> entry) {
+        return new EarlierRefund(
+                Long.parseLong(text(entry, "minor")),
+                entry.get("refunded_at") instanceof String at ? Instant.parse(at) : null,
+                (String) entry.get("provider_refund_id"),
+                (String) entry.get("key"));
+    }
+
+    private static Map<String, @Nullable Object> entry(EarlierRefund refund) {
+        Map<String, @Nullable Object> entry = new TreeMap<>();
+        entry.put("minor", refund.amountMinor());
+        entry.put("refunded_at", Objects.toString(refund.refundedAt(), null));
+        entry.put("provider_refund_id", refund.providerRefundId());
+        entry.put("key", refund.operationKey());
+        return entry;
+    }
+
+    private static Map<String, @Nullable Object> body(NewPayment payment) {
+        Map<String, @Nullable Object> body = body(payment.paymentId(), payment.captured());
+        body.put("provider", payment.provider());
+        body.put("provider_account", payment.providerAccount());
+        body.put("provider_payment_id", payment.providerPaymentId());
+        body.put(
+                "earlier_refunds",
+                payment.earlierRefunds().stream().map(OutboxJson::entry).toList());
+        return body;
+    }
+
+    private static Map<String, @Nullable Object> body(String paymentId, @Nullable Money amount) {
+        return new TreeMap<>(
+                amount == null
+                        ? Map.of("payment_id", paymentId)
+                        : Map.of("payment_id", paymentId, "minor", amount.minor(), "currency", amount.currency()));
+    }
+
+    private static Money amount(Map<String, Object> body) {
+        return new Money(Long.parseLong(text(body, "minor")), text(body, "currency"));
+    }
+
+    private static String text(Map<?, ?> body, String field) {
+        return Objects.requireNonNull(body.get(field), field).toString();
+    }
+
+    private static String write(Map<String, @Nullable Object> body) {
+        try {
+            return JSON.std.asString(body);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the request cannot be written as JSON", e);
+        }
+    }
+
+    /** Parses a JSON object. The exception omits the parser's message, which would quote personal data. */
+    static Map<String, Object> read(String json) {
+        try {
+            return JSON.std.mapFrom(json);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "it is no JSON object (" + e.getClass().getSimpleName() + ")");
+        }
+    }
+}

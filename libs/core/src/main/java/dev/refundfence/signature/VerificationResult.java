@@ -1,0 +1,29 @@
+package dev.refundfence.signature;
+
+/** The result of verifying a signature. */
+public sealed interface VerificationResult {
+
+    /**
+     * The caller is authentic and the request is unchanged. Replays are not checked here.
+     *
+     * @param keyId the caller's name
+     * @param nonce must be refused if this caller already used it on this path
+     */
+    record Verified(String keyId, String nonce) implements VerificationResult {}
+
+    /**
+     * The request must be refused. {@code advice} names the broken rule and the fix, and does not reveal which callers
+     * exist.
+     */
+    record Refused(Reason reason, String advice) implements VerificationResult {}
+
+    /** The reasons, in the order in which they are checked. */
+    enum Reason {
+        /** One of the two headers is missing. */
+        SIGNATURE_MISSING,
+        /** Wrong format, unknown caller, wrong secret, or signed for another request. */
+        SIGNATURE_INVALID,
+        /** Created too long ago, or too far in the future. */
+        SIGNATURE_EXPIRED
+    }
+}

@@ -1,0 +1,82 @@
+package dev.refundfence.http;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Locale;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Refuses a request with an overlong header, or a path outside the servlet context path, before any other filter or
+ * controller parses it. Thread-safe.
+ */
+@Order(Ordered.HIGHEST_PRECEDENCE)
+public final class HeaderLimitFilter implements Filter {
+
+    // In characters. The longest header of our own clients, Signature-Input, has under 400.
+    private static final int MAX_HEADER_LENGTH = 2_048;
+
+    @Override
+    public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletRequest request = (HttpServletRequest) received;
+        for (String name : Collections.list(request.getHeaderNames())) {
+            // A repeated header is measured as a whole, because parsers join its values.
+            if (!isSetByBrowser(name)
+                    && !isJwt(request, name)
+                    && String.join(",", Collections.list(request.getHeaders(name)))
+                                    .length()
+                            > MAX_HEADER_LENGTH) {
+                refuse(response, "the header " + name + " may have at most " + MAX_HEADER_LENGTH + " characters");
+                return;
+            }
+        }
+        // Tomcat routes //refunds to the context path /refunds, and Spring then throws, so refuse it here.
+        String subPath = request.getServletContext().getContextPath();
+        if (!subPath.isEmpty() && !request.getRequestURI().startsWith(subPath)) {
+            refuse(response, "the path must begin with " + subPath);
+            return;
+        }
+        chain.doFilter(inEnglish(request), response);
+    }
+
+    private static void refuse(ServletResponse response, String why) throws IOException {
+        Problem problem = RequestProblem.REQUEST_INVALID.toProblem(why);
+        ((HttpServletResponse) response).setStatus(problem.status());
+        response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
+        response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(problem));
+    }
+
+    // Spring asks for the locale of every request, and Tomcat throws if Accept-Language names more than ten.
+    private static HttpServletRequest inEnglish(HttpServletRequest request) {
+        return new HttpServletRequestWrapper(request) {
+            @Override
+            public Locale getLocale() {
+                return Locale.ENGLISH;
+            }
+        };
+    }
+
+    // The JWT of a single sign-on is exempt from the limit, because it grows with its owner's groups.
+    private static boolean isJwt(HttpServletRequest request, String name) {
+        return name.equalsIgnoreCase(HttpHeaders.AUTHORIZATION)
+                && request.getHeader(name).startsWith("Bearer eyJ");
+    }
+
+    // A browser's Cookie and Referer are exempt, because a user cannot shorten them. Tomcat still limits all headers
+    // together to 8 KiB.
+    private static boolean isSetByBrowser(String name) {
+        return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);
+    }
+}

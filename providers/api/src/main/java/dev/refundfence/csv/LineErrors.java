@@ -1,0 +1,29 @@
+package dev.refundfence.csv;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Counts the invalid lines of a file, and keeps the first twenty errors. */
+public final class LineErrors {
+
+    private static final int MAX_SHOWN = 20;
+
+    private final List<String> firstErrors = new ArrayList<>();
+    private long count;
+
+    /** Records an error. Its text should name the field and the fix. */
+    public void add(long line, String error) {
+        if (count++ < MAX_SHOWN) {
+            firstErrors.add("line " + line + ": " + error);
+        }
+    }
+
+    public long count() {
+        return count;
+    }
+
+    /** The first errors, each with its line number. */
+    public List<String> firstErrors() {
+        return List.copyOf(firstErrors);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Truncate;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund as an adapter has parsed it from a reply, a list or a webhook. Adapters only describe it;
+ * {@link #comparedWith} is the one place where it is compared with what we sent.
+ *
+ * @param id the provider's id, of at most 255 characters; null if the provider gives refunds none
+ * @param providerKey our key as the provider shows it; null if it shows none
+ * @param providerPaymentId the id of its payment, in the form in which a payment is registered
+ * @param amount in ISO 4217 minor units; null if the provider's amount is invalid or in an unknown currency
+ * @param reason the provider's code for why the refund is pending or has failed, or the provider's status if we do not
+ *     know that status
+ * @param reviewReason of a failed refund, as in {@link Failed}; {@code insufficient_balance} for a pending one that
+ *     waits for the merchant's money; else null
+ */
+public record ParsedRefund(
+        @Nullable String id,
+        @Nullable String providerKey,
+        String providerPaymentId,
+        @Nullable Money amount,
+        ReportedRefund.Status status,
+        String reason,
+        @Nullable ReviewReason reviewReason) {
+
+    /** A refund without a review reason. */
+    public ParsedRefund(
+            @Nullable String id,
+            @Nullable String providerKey,
+            String providerPaymentId,
+            @Nullable Money amount,
+            ReportedRefund.Status status,
+            String reason) {
+        this(id, providerKey, providerPaymentId, amount, status, reason, null);
+    }
+
+    /** The prefix of every {@link #localId}. */
+    public static final String LOCAL_ID_PREFIX = "local:";
+
+    /** The id that we record for a refund to which its provider gives none: {@code local:} and our key. */
+    public static String localId(ProviderKey key) {
+        return LOCAL_ID_PREFIX + key.value();
+    }
+
+    /** The outcome for our refund: a mismatch if payment, amount or key differ, and otherwise that of the status. */
+    public ProviderOutcome comparedWith(CallOrder send) {
+        StringJoiner differences = new StringJoiner(", ");
+        if (!providerPaymentId.equals(send.providerPaymentId())) {
+            differences.add("payment " + Truncate.code(providerPaymentId));
+        }
+        if (!send.amount().equals(amount)) {
+            differences.add("amount " + (amount == null ? "invalid" : amount));
+        }
+        if (providerKey != null && !providerKey.equals(send.providerKey().value())) {
+            differences.add("key " + Truncate.code(providerKey));
+        }
+        String name = id == null ? localId(send.providerKey()) : id;
+        String code = Truncate.code(reason);
+        if (differences.length() > 0) {
+            return new Mismatch(differences + " (" + Truncate.code(name) + ", " + status.word() + ")");
+        }
+        return switch (status) {
+            case SUCCEEDED -> new Succeeded(name);
+            case PENDING -> new Pending(id, code, reviewReason == ReviewReason.INSUFFICIENT_BALANCE);
+            case FAILED -> new Failed(name, code, reviewReason);
+            case UNKNOWN -> new Unknown("unknown_status_" + code);
+        };
+    }
+
+    /**
+     * This refund as the result of a send or a look-up. {@code payload} is stored as evidence, so it must contain no
+     * secrets and no personal data.
+     */
+    public ProviderGateway.ProviderResult toResult(CallOrder send, String payload) {
+        return new ProviderGateway.ProviderResult(comparedWith(send), reply(payload));
+    }
+
+    /** This refund as the event of the webhook with that id. {@code payload} is stored as evidence. */
+    public ProviderEvent toEvent(String eventId, String payload) {
+        return toEvent(eventId, payload, null);
+    }
+
+    /** Like {@link #toEvent(String, String)}, with the {@link ReportedRefund#createdNoLaterThan} time; null if that is unknown. */
+    public ProviderEvent toEvent(String eventId, String payload, @Nullable Instant createdNoLaterThan) {
+        return new ProviderEvent(
+                eventId,
+                new ProviderEvent.RefundRef(providerKey, id),
+                this::comparedWith,
+                reply(payload),
+                id == null ? null : new ReportedRefund(id, List.of(providerPaymentId), amount, status, createdNoLaterThan));
+    }
+
+    /** This refund as an entry of its payment's list. It must have an id and an amount. Its time may be null. */
+    public RefundListSearch.ListedRefund toListedRefund(CallOrder send, String payload, @Nullable Instant createdAt) {
+        String name = Objects.requireNonNull(id);
+        return new RefundListSearch.ListedRefund(
+                name,
+                providerKey,
+                Objects.requireNonNull(amount),
+                createdAt,
+                comparedWith(send),
+                reply(payload),
+                toEvent(name, payload, createdAt));
+    }
+
+    private Reply reply(String payload) {
+        return new Reply(status.word(), amount, Truncate.excerpt(payload), id, null);
+    }
+}

@@ -1,0 +1,146 @@
+package dev.refundfence.provider.report;
+
+import dev.refundfence.core.Truncate;
+import dev.refundfence.core.Money;
+import dev.refundfence.csv.CsvRow;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the cells of settlement files. Only the provider's own notation is accepted, with or without trailing zeros. A
+ * comma is refused, because it may be a decimal or a thousands separator. An invalid value throws
+ * {@link IllegalArgumentException}.
+ */
+public final class ReportCells {
+
+    static final String AS_DOWNLOADED =
+            "; upload the file as it was downloaded, because a spreadsheet changes such values when it saves";
+
+    private static final Pattern ID = Pattern.compile("\\p{Graph}{1,255}");
+    // A spreadsheet turns an id of many digits into a number such as 8.5E+15, and loses the last digits.
+    private static final Pattern SCIENTIFIC = Pattern.compile("\\d([.,]\\d+)?E\\+\\d+");
+    private static final Pattern OUR_KEY = Pattern.compile("[a-z0-9-]{16,52}");
+    private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,12}(\\.\\d{1,3})?");
+    private static final Pattern WHOLE = Pattern.compile("\\d{1,14}");
+    private static final Pattern TIME =
+            Pattern.compile("(2\\d{3})[-/](\\d\\d)[-/](\\d\\d)[ T](\\d\\d):(\\d\\d):(\\d\\d)(?: ([-+]\\d{4}))?");
+    private static final int LONGEST_QUOTE = 40;
+
+    private ReportCells() {}
+
+    public static String id(CsvRow row, String column) {
+        String text = row.text(column);
+        if (SCIENTIFIC.matcher(text).matches()) {
+            throw invalid(row, column, "an id with all its digits" + AS_DOWNLOADED);
+        }
+        if (!ID.matcher(text).matches()) {
+            throw invalid(row, column, "an id of 1 to 255 printable characters without blanks");
+        }
+        return text;
+    }
+
+    /** The ids in these columns, skipping empty cells. */
+    public static List<String> ids(CsvRow row, String... columns) {
+        return Stream.of(columns)
+                .filter(column -> row.optional(column) != null)
+                .map(column -> id(row, column))
+                .toList();
+    }
+
+    /** The first value in these free-text columns that has the form of our provider keys; null if none has. */
+    public static @Nullable String providerKey(CsvRow row, String... columns) {
+        return Stream.of(columns)
+                .map(row::text)
+                .filter(OUR_KEY.asMatchPredicate())
+                .findFirst()
+                .orElse(null);
+    }
+
+    public static boolean isDecimal(String text) {
+        return DECIMAL.matcher(text).matches();
+    }
+
+    /** An amount in major units with a point, without its sign. It has at most its currency's decimals, or two. */
+    public static Money decimal(CsvRow row, String column, String currencyColumn) {
+        String currency = currency(row, currencyColumn);
+        BigDecimal major = DECIMAL.matcher(row.text(column)).matches() ? new BigDecimal(row.text(column)) : null;
+        if (major == null || major.scale() > Math.max(2, Money.decimals(currency))) {
+            throw invalid(
+                    row, column, "like " + BigDecimal.valueOf(1250).setScale(Money.decimals(currency)) + AS_DOWNLOADED);
+        }
+        return money(row, column, major.abs(), currency);
+    }
+
+    /** An amount in hundredths of the major unit, whatever the currency. */
+    public static Money hundredths(CsvRow row, String column, String currencyColumn) {
+        if (!WHOLE.matcher(row.text(column)).matches()) {
+            throw invalid(row, column, "digits only, like 1250 for 12.50" + AS_DOWNLOADED);
+        }
+        return money(row, column, new BigDecimal(row.text(column)).movePointLeft(2), currency(row, currencyColumn));
+    }
+
+    /** A time like {@code 2026-12-23 09:26:31}, at {@code offset} unless it ends with its own. */
+    public static Instant time(CsvRow row, String column, ZoneOffset offset) {
+        return time(column, row.text(column), offset);
+    }
+
+    public static Instant time(String name, String text, ZoneOffset offset) {
+        Matcher time = TIME.matcher(text);
+        if (!time.matches()) {
+            throw new IllegalArgumentException(noTime(name, text));
+        }
+        try {
+            return LocalDateTime.of(
+                            number(time, 1),
+                            number(time, 2),
+                            number(time, 3),
+                            number(time, 4),
+                            number(time, 5),
+                            number(time, 6))
+                    .toInstant(time.group(7) == null ? offset : ZoneOffset.of(time.group(7)));
+        } catch (DateTimeException noSuchTime) {
+            throw new IllegalArgumentException(noTime(name, text), noSuchTime);
+        }
+    }
+
+    private static String noTime(String name, String text) {
+        return name + " is " + quoted(text) + " and must be like 2026-12-23 09:26:31" + AS_DOWNLOADED;
+    }
+
+    public static IllegalArgumentException invalid(CsvRow row, String column, String rule) {
+        return new IllegalArgumentException(column + " is " + quoted(row.text(column)) + " and must be " + rule);
+    }
+
+    public static String quoted(String text) {
+        return "'" + Truncate.text(text, LONGEST_QUOTE).replaceAll("\\p{Cntrl}", "?") + "'";
+    }
+
+    private static Money money(CsvRow row, String column, BigDecimal major, String currency) {
+        BigDecimal minor = major.movePointRight(Money.decimals(currency));
+        if (minor.signum() == 0 || minor.stripTrailingZeros().scale() > 0) {
+            throw invalid(row, column, "a whole number of the smallest unit of " + currency + ", above zero");
+        }
+        return new Money(minor.longValueExact(), currency);
+    }
+
+    private static String currency(CsvRow row, String column) {
+        String code = row.text(column).toUpperCase(Locale.ROOT);
+        if (!Money.isCurrency(code)) {
+            throw invalid(row, column, "an ISO 4217 code");
+        }
+        return code;
+    }
+
+    private static int number(Matcher match, int group) {
+        return Integer.parseInt(match.group(group));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.refundfence.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.provider.RefundListSearch.ListedRefund;
+import dev.refundfence.provider.ProviderOutcome.Ambiguous;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.NotFound;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Two refunds of the same amount are distinguished only by our key or the provider's id. */
+class RefundListSearchTest {
+
+    private static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
+    private static final ProviderKey OURS = ProviderKey.derive(KEY, ProviderKey.MAX_LENGTH);
+    private static final Instant ACCEPTED_AT = Instant.parse("2026-12-01T12:00:00Z");
+    private static final Money AMOUNT = new Money(1500, "EUR");
+
+    @Test
+    void our_key_finds_ours_among_others_of_the_same_amount() {
+        assertThat(whole(null, named("re_9", "another's"), named("re_1", OURS.value()), nameless("re_3", 1500)))
+                .isEqualTo(new Succeeded("re_1"));
+    }
+
+    @Test
+    void the_providers_id_finds_ours_where_no_keys_are_kept() {
+        assertThat(whole("re_3", nameless("re_2", 1500), nameless("re_3", 1500)))
+                .isEqualTo(new Succeeded("re_3"));
+    }
+
+    @Test
+    void the_amount_alone_never_identifies_a_refund() {
+        assertThat(whole(null, nameless("re_2", 1500))).isEqualTo(new Ambiguous(List.of("re_2")));
+        assertThat(whole(null, nameless("re_2", 1500), nameless("re_3", 1500)))
+                .isEqualTo(new Ambiguous(List.of("re_2", "re_3")));
+    }
+
+    @Test
+    void what_is_surely_another_operations_is_not_ours() {
+        assertThat(whole(null)).isInstanceOf(NotFound.class);
+        assertThat(whole(null, named("re_9", "another's"))).isInstanceOf(NotFound.class);
+        assertThat(whole(null, nameless("re_2", 1400))).isInstanceOf(NotFound.class);
+    }
+
+    @Test
+    void what_was_made_long_before_ours_was_accepted_is_not_ours() {
+        Duration apart = Duration.ofHours(1);
+        ListedRefund older = madeAt(ACCEPTED_AT.minus(apart).minusNanos(1), "re_2", 1500);
+        ListedRefund perhaps = madeAt(ACCEPTED_AT.minus(apart), "re_3", 1500);
+
+        assertThat(whole(null, older)).isInstanceOf(NotFound.class);
+        assertThat(whole(null, older, perhaps)).isEqualTo(new Ambiguous(List.of("re_3")));
+    }
+
+    @Test
+    void a_failed_refund_without_a_reference_is_no_candidate() {
+        ListedRefund failed =
+                new ListedRefund("re_2", null, AMOUNT, null, new Failed("re_2", "account_closed"), null, null);
+        assertThat(whole(null, failed)).isInstanceOf(NotFound.class);
+    }
+
+    @Test
+    void two_refunds_under_our_key_are_a_question_for_an_operator() {
+        assertThat(whole(null, named("re_1", OURS.value()), named("re_2", OURS.value())))
+                .isEqualTo(new Ambiguous(List.of("re_1", "re_2")));
+    }
+
+    @Test
+    void a_part_of_the_list_proves_what_it_shows_and_nothing_else() {
+        assertThat(RefundListSearch.outcomeIfListed(order(null), List.of(named("re_1", OURS.value()))))
+                .contains(new Succeeded("re_1"));
+        assertThat(RefundListSearch.outcomeIfListed(order(null), List.of(nameless("re_2", 1500)))).isEmpty();
+    }
+
+    private static ProviderOutcome whole(@Nullable String idKnown, ListedRefund... refunds) {
+        return RefundListSearch.outcomeOfCompleteList(order(idKnown), List.of(refunds));
+    }
+
+    private static CallOrder order(@Nullable String idKnown) {
+        return new CallOrder(KEY, "bank", OURS, "pay-1", AMOUNT, idKnown, null, ACCEPTED_AT);
+    }
+
+    private static ListedRefund named(String id, String reference) {
+        return new ListedRefund(id, reference, AMOUNT, null, new Succeeded(id), null, null);
+    }
+
+    private static ListedRefund madeAt(@Nullable Instant madeAt, String id, long minor) {
+        return new ListedRefund(id, null, new Money(minor, "EUR"), madeAt, new Succeeded(id), null, null);
+    }
+
+    private static ListedRefund nameless(String id, long minor) {
+        return madeAt(null, id, minor);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.refundfence.provider.stripe;
+
+import dev.refundfence.provider.PaymentRead.Split;
+import dev.refundfence.provider.ProviderSettings;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings that say who bears the refund of a Connect destination charge
+ * (https://docs.stripe.com/connect/destination-charges#issue-refunds). They have no default, because either choice costs somebody money.
+ */
+final class ConnectSettings {
+
+    private static final String TRANSFER = "reverse-transfer";
+    private static final String FEE = "refund-application-fee";
+
+    /** Why a destination charge is not refunded without the settings. */
+    static final String NOT_CONFIGURED = "it is a Connect destination charge: set the provider's " + TRANSFER + " and " + FEE
+            + " to true or false, to say whether the seller's transfer and our fee are taken back";
+
+    private ConnectSettings() {}
+
+    static Optional<String> validate(ProviderSettings settings) {
+        List<String> both = List.of(settings.get(TRANSFER), settings.get(FEE));
+        if (both.equals(List.of("false", "true"))) {
+            return Optional.of(FEE + " must be false while " + TRANSFER + " is, because Stripe requires that");
+        }
+        return both.equals(List.of("", "")) || both.stream().allMatch(value -> value.matches("true|false"))
+                ? Optional.empty()
+                : Optional.of(TRANSFER + " and " + FEE + " must be set together, each to true or false");
+    }
+
+    static boolean isConfigured(ProviderSettings settings) {
+        return !settings.get(TRANSFER).isEmpty();
+    }
+
+    /** What a refund takes back of a payment with that split. Stripe refuses to take back a transfer or a fee that does not exist. */
+    static Split takenBack(ProviderSettings settings, Split payment) {
+        if (payment == Split.NONE || !settings.get(TRANSFER).equals("true")) {
+            return Split.NONE;
+        }
+        return settings.get(FEE).equals("true") ? payment : Split.TRANSFER;
+    }
+}

@@ -1,0 +1,281 @@
+package dev.refundfence.app.batch;
+
+import dev.refundfence.app.text.AmountParser;
+import dev.refundfence.core.Truncate;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Scope;
+import dev.refundfence.csv.Columns;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.csv.TextFiles;
+import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.store.batch.BatchLine;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentOrders;
+import dev.refundfence.workflow.contract.RefundOrders;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a file of refunds line by line (docs/how-to/submit-files.md). A wrong value makes its line {@link BatchLine.Invalid}. Damage to
+ * the file throws a {@link RefusedFileException}, at the latest from the last {@link #next}. Not thread-safe.
+ */
+final class BatchFileParser implements Iterator<BatchLine> {
+    /** The columns that the result file adds. An upload ignores them, so a result can be corrected and uploaded. */
+    static final List<String> RESULT_COLUMNS =
+            List.of("outcome", "refund_state", "refund_amount", "provider_refund_id", "code", "detail");
+
+    private static final List<String> ID_COLUMNS = List.of("operation_key", "payment_id", "provider_payment_id");
+    private static final String METADATA = "metadata.";
+    private static final Pattern SCIENTIFIC = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
+    private static final Pattern WHOLE = Pattern.compile("\\d{1,16}");
+
+    private final CsvFile csv;
+    private final Scope scope;
+    private final List<String> header;
+    private @Nullable CsvRow nextRow;
+    private int lines;
+
+    BatchFileParser(CsvFile csv, Scope scope) {
+        this.csv = csv;
+        this.scope = scope;
+        header = csv.header().stream()
+                .filter(name -> !RESULT_COLUMNS.contains(name))
+                .toList();
+        checkHeader();
+        nextRow = csv.next();
+        if (nextRow == null) {
+            throw new RefusedFileException(BatchProblem.NO_LINES, 2, "the file has no line below its header");
+        }
+    }
+
+    /** The names of each line's {@link BatchLine#cells}. */
+    List<String> header() {
+        return header;
+    }
+
+    private void checkHeader() {
+        String amount = amountColumn("amount");
+        if (header.contains("provider_payment_id") && !header.contains("operation_key") && !header.contains(amount)) {
+            throw new RefusedFileException(
+                    BatchProblem.PAYMENTS_ONLY,
+                    1,
+                    "this file lists payments, but one file holds both payments and refunds. Add the columns operation_key and"
+                            + " amount (or amount_minor) to it, and fill them in on each payment's line, for example with cancel-1001"
+                            + " and all. For a second refund of a payment, repeat its line with another key");
+        }
+        List<String> errors = columns(amount)
+                .validate(header.stream().filter(name -> !isMetadata(name)).toList());
+        if (errors.isEmpty() && header.stream().distinct().count() < header.size()) {
+            errors = List.of("a metadata column is repeated");
+        }
+        if (!errors.isEmpty() || length(header) > BatchUploads.MAX_LINE_LENGTH) {
+            throw new RefusedFileException(
+                    BatchProblem.HEADER_INVALID,
+                    1,
+                    Truncate.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
+                            + ". The columns are " + columns(amount) + "; name a column of your own metadata.NAME");
+        }
+    }
+
+    private Columns columns(String amount) {
+        return header.stream().anyMatch(name -> name.startsWith("provider") || name.startsWith("captured"))
+                ? new Columns(
+                        List.of("operation_key", "provider", "provider_payment_id", amount),
+                        List.of("currency", "payment_id", "provider_account", amountColumn("captured"), "reason"))
+                : new Columns(List.of("operation_key", "payment_id", amount), List.of("currency", "reason"));
+    }
+
+    /** The name of an amount's column: {@code amount_minor} if the header has that, and otherwise {@code amount}. */
+    private String amountColumn(String amount) {
+        return header.contains(amount + "_minor") ? amount + "_minor" : amount;
+    }
+
+    private static boolean isMetadata(String column) {
+        return column.startsWith(METADATA) && !column.equals(METADATA);
+    }
+
+    private static long length(List<String> cells) {
+        return cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
+    }
+
+    @Override
+    public boolean hasNext() {
+        return nextRow != null;
+    }
+
+    @Override
+    public BatchLine next() {
+        CsvRow row = nextRow;
+        if (row == null) {
+            throw new NoSuchElementException();
+        }
+        List<String> cells = undamagedCells(row);
+        nextRow = csv.next();
+        // A last line without a line break may be cut off: 105.00 may have become 10. It is accepted if it ends in a
+        // currency, where a missing letter would show.
+        String unfinished = nextRow == null ? csv.unfinishedColumn(row) : "";
+        if (!unfinished.isEmpty()
+                && !(unfinished.equals("currency") && row.text("currency").length() == 3)) {
+            throw new RefusedFileException(
+                    BatchProblem.FILE_CUT_OFF,
+                    row.number(),
+                    "the file ends without a line break, so it may be cut off here. If it is complete, add a line break at its"
+                            + " end, or make currency the last column");
+        }
+        String key = row.text("operation_key");
+        try {
+            return new BatchLine.Parsed(row.number(), cells, request(row));
+        } catch (InvalidValueException wrong) {
+            return new BatchLine.Invalid(
+                    row.number(),
+                    cells,
+                    OperationKey.isValid(key) ? new OperationKey(key) : null,
+                    wrong.code.word(),
+                    wrong.text);
+        }
+    }
+
+    private List<String> undamagedCells(CsvRow row) {
+        if (row.isUndecodable()) {
+            throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
+        }
+        String error = row.error();
+        if (error != null) {
+            throw new RefusedFileException(BatchProblem.LINE_DAMAGED, row.number(), error);
+        }
+        if (++lines > BatchUploads.MAX_LINES) {
+            throw new RefusedFileException(
+                    BatchProblem.TOO_MANY_LINES,
+                    row.number(),
+                    "a file may have " + BatchUploads.MAX_LINES + " lines; split it");
+        }
+        List<String> cells = header.stream().map(row::text).toList();
+        if (length(cells) > BatchUploads.MAX_LINE_LENGTH) {
+            throw new RefusedFileException(
+                    BatchProblem.LINE_DAMAGED,
+                    row.number(),
+                    "a line may have " + BatchUploads.MAX_LINE_LENGTH + " characters");
+        }
+        return cells;
+    }
+
+    private BatchLine.Request request(CsvRow row) throws InvalidValueException {
+        for (String column : ID_COLUMNS) {
+            if (SCIENTIFIC.matcher(row.text(column)).matches()) {
+                throw new InvalidValueException(
+                        LineError.ID_DAMAGED,
+                        column + ": a spreadsheet has turned this id into a number and lost digits. Import the original"
+                                + " export again, with this column's type set to Text");
+            }
+        }
+        String key = row.text("operation_key");
+        if (!OperationKey.isValid(key)) {
+            throw new InvalidValueException(LineError.KEY_INVALID, "operation_key must be " + OperationKey.RULE);
+        }
+        String paymentId = row.text(row.optional("payment_id") == null ? "provider_payment_id" : "payment_id");
+        if (!OperationKey.isValid(paymentId)) {
+            throw new InvalidValueException(LineError.PAYMENT_INVALID, "payment_id must be " + OperationKey.RULE);
+        }
+        String reason = row.optional("reason");
+        if (reason != null && reason.length() > RefundOrders.MAX_REASON) {
+            throw new InvalidValueException(
+                    LineError.REASON_TOO_LONG, "reason must have at most " + RefundOrders.MAX_REASON + " characters");
+        }
+        Map<String, String> metadata = new HashMap<>();
+        header.stream()
+                .filter(column -> isMetadata(column) && row.optional(column) != null)
+                .forEach(column -> metadata.put(column.substring(METADATA.length()), row.text(column)));
+        boolean isAll = row.text(amountColumn("amount")).equalsIgnoreCase("all");
+        return new BatchLine.Request(
+                new OperationKey(key),
+                paymentId,
+                isAll ? null : Long.valueOf(money(row, amountColumn("amount")).minor()),
+                isAll && row.optional("currency") == null ? null : currency(row),
+                payment(row, paymentId),
+                reason,
+                metadata);
+    }
+
+    /** The payment that the line asks to register; null if its provider and captured columns are all empty. */
+    private @Nullable PaymentRequest payment(CsvRow row, String paymentId) throws InvalidValueException {
+        Money captured = row.optional(amountColumn("captured")) == null ? null : money(row, amountColumn("captured"));
+        String account = row.optional("provider_account");
+        if (captured == null
+                && account == null
+                && row.optional("provider") == null
+                && row.optional("provider_payment_id") == null) {
+            return null;
+        }
+        var order = new PaymentOrder(
+                scope.value(),
+                paymentId,
+                row.text("provider").toLowerCase(Locale.ROOT),
+                account,
+                row.text("provider_payment_id"),
+                captured == null ? null : captured.minor(),
+                captured == null ? null : captured.currency(),
+                null,
+                null);
+        PaymentOrders.ParseResult parsed = PaymentOrders.parse(order);
+        if (parsed instanceof PaymentOrders.Refused wrong) {
+            throw new InvalidValueException(LineError.PAYMENT_INVALID, wrong.message());
+        }
+        return ((PaymentOrders.Parsed) parsed).request();
+    }
+
+    private static String currency(CsvRow row) throws InvalidValueException {
+        String currency = row.text("currency").toUpperCase(Locale.ROOT);
+        if (!Money.isCurrency(currency)) {
+            throw new InvalidValueException(LineError.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
+        }
+        return currency;
+    }
+
+    private static Money money(CsvRow row, String column) throws InvalidValueException {
+        String currency = currency(row);
+        String text = row.text(column);
+        if (column.endsWith("_minor")) {
+            long minor = WHOLE.matcher(text).matches() ? Long.parseLong(text) : 0;
+            if (minor == 0 || minor > Money.MAX_MINOR) {
+                throw new InvalidValueException(
+                        LineError.AMOUNT_UNREADABLE,
+                        column + " must be a whole number of minor units above zero, such as 1500 for "
+                                + new Money(1500, currency));
+            }
+            return new Money(minor, currency);
+        }
+        Money major = AmountParser.parse(text, currency);
+        if (major == null) {
+            throw new InvalidValueException(
+                    LineError.AMOUNT_UNREADABLE,
+                    column + " must be above zero and look like "
+                            + BigDecimal.valueOf(1500).setScale(Money.decimals(currency))
+                            + ", without a sign or a separator for thousands");
+        }
+        return major;
+    }
+
+    /** A validation error of one line. It has no stack trace, because a million lines may be wrong. */
+    private static final class InvalidValueException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final LineError code;
+        private final String text;
+
+        InvalidValueException(LineError code, String text) {
+            super(text, null, false, false);
+            this.code = code;
+            this.text = text;
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.refundfence.app.batch;
+
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.upload.UploadedFile;
+import dev.refundfence.core.Scope;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.CsvWriter;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchUploads;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Turns an uploaded file into a batch, and a batch into its result file. Memory does not grow with the file. Thread-safe. */
+@Component
+public final class BatchFileService {
+    /** The largest file: 256 MiB. */
+    public static final long MAX_BYTES = 256L << 20;
+
+    // At most four uploads at once, which bounds this instance's temporary files (docs/how-to/deploy.md).
+    private final Semaphore uploadSlots = new Semaphore(4);
+    private final BatchUploads uploads;
+    private final BatchReports reports;
+    private final Bulkhead bulkhead;
+    private final Set<String> scopes;
+
+    BatchFileService(BatchUploads uploads, BatchReports reports, Bulkhead bulkhead, RefundsProperties properties) {
+        this.uploads = uploads;
+        this.reports = reports;
+        this.bulkhead = bulkhead;
+        scopes = properties.clients().keySet();
+    }
+
+    /**
+     * Receives the whole file and reads it through before it stores a line. The batch is then checked in the
+     * background. Idempotent.
+     *
+     * @param operator the uploader, whose role {@code reviewer} is already checked; null if the caller itself uploads
+     * @param name the file's name, for display
+     * @throws RefusedFileException if the file is damaged, cut off or has too many lines
+     * @throws ProblemException if the caller is unknown, the uploader or four others are already uploading, or the
+     *     bytes break off or exceed {@link #MAX_BYTES}
+     * @throws IOException if the temporary copy cannot be written or read
+     */
+    public BatchUploads.Uploaded upload(String scope, @Nullable String operator, String name, InputStream bytes)
+            throws IOException {
+        // An operator could otherwise name a made-up caller, which would have no daily limit.
+        if (!scopes.contains(scope)) {
+            throw new ProblemException(BatchProblem.SCOPE_UNKNOWN, "scope must name a caller of refunds.clients");
+        }
+        var uploader = operator == null ? Bulkhead.Principal.caller(scope) : Bulkhead.Principal.operator(operator);
+        Bulkhead.Permit permit = bulkhead.acquire(uploader, Bulkhead.Work.FILE);
+        try (permit) {
+            if (!uploadSlots.tryAcquire()) {
+                throw new ProblemException(
+                        Bulkhead.Refusal.TOO_MANY_AT_ONCE,
+                        "other files are being stored; upload this one again in a moment",
+                        Bulkhead.RETRY_AFTER);
+            }
+            try {
+                return store(scope, operator, name, bytes);
+            } finally {
+                uploadSlots.release();
+            }
+        }
+    }
+
+    private BatchUploads.Uploaded store(String scope, @Nullable String operator, String name, InputStream bytes)
+            throws IOException {
+        try (UploadedFile upload = new UploadedFile()) {
+            String sha256 = upload.receive(bytes, MAX_BYTES);
+            try (CsvFile csv = open(upload)) {
+                new BatchFileParser(csv, new Scope(scope)).forEachRemaining(line -> {});
+            }
+            try (CsvFile csv = open(upload)) {
+                BatchFileParser lines = new BatchFileParser(csv, new Scope(scope));
+                var file =
+                        new BatchUploads.FileInfo(new Scope(scope), operator, name, lines.header(), "" + csv.delimiter());
+                return uploads.upload(file, lines, sha256);
+            }
+        }
+    }
+
+    private static CsvFile open(UploadedFile upload) throws IOException {
+        try {
+            return upload.csv();
+        } catch (IllegalArgumentException noHeader) {
+            throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, 1, "" + noHeader.getMessage());
+        }
+    }
+
+    /** Whether the result file can be written, which needs every line to be checked. */
+    public static boolean hasResult(Batch batch) {
+        return batch.checkedLines() == batch.lines();
+    }
+
+    /**
+     * Writes the uploaded lines with their outcomes as they are now, as CSV in UTF-8 in which no cell runs as a formula. A file with
+     * semicolons keeps them, because its owner's spreadsheet expects them. The stream stays open. Ask {@link #hasResult} first.
+     */
+    public void writeResult(Batch batch, OutputStream bytes) throws IOException {
+        CsvWriter csv = new CsvWriter(
+                bytes,
+                batch.format().equals(";") ? ';' : ',',
+                Stream.concat(batch.header().stream(), BatchFileParser.RESULT_COLUMNS.stream())
+                        .toArray(String[]::new));
+        reports.forEachLine(batch.id(), line -> {
+            List<@Nullable Object> cells = new ArrayList<>(line.cells());
+            cells.addAll(Arrays.<@Nullable Object>asList(
+                    line.outcome().word(),
+                    line.state() == null ? null : line.state().word(),
+                    line.amount(),
+                    line.providerRefundId(),
+                    line.code(),
+                    line.message()));
+            csv.row(cells.toArray());
+        });
+        csv.flush();
+    }
+}

@@ -1,0 +1,206 @@
+package dev.refundfence.app.batch;
+
+import dev.refundfence.core.Worded;
+import dev.refundfence.store.batch.Batch;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.LineResult;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A batch: one uploaded file of refunds.
+ *
+ * @param id Its number.
+ * @param scope The caller whose refunds these are.
+ * @param name The file's name, as it was uploaded.
+ * @param state One of {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} and
+ *     {@code cancelled}.
+ * @param pause Why it is paused: {@code operator}, {@code caller}, {@code early_failures}, {@code low_balance},
+ *     {@code daily_limit} or {@code failover}.
+ * @param note The detail of a pause or a cancel. A caller does not see what an operator wrote.
+ * @param lines How many lines the file has, without its header.
+ * @param checkedLines How many of them are checked.
+ * @param needsApproval Whether an approver must start it. It is final once the batch is checked.
+ * @param digest A hash of the file and its sums, which the request to start the batch must quote. It is present once
+ *     the batch is checked.
+ * @param uploadedBy The operator who uploaded it. Only operators see this.
+ * @param approvedBy The operator who approved it. Only operators see this.
+ * @param createdAt When it was uploaded.
+ * @param startedAt When it was started.
+ * @param endedAt When its last line got an outcome. A cancelled batch ends when the refunds that were already sent have
+ *     ended.
+ * @param preview What the check has found. It is present once the batch is checked, but not in a list.
+ * @param progress How many lines have each outcome so far. It is not in a list.
+ */
+public record BatchResponse(
+        long id,
+        String scope,
+        String name,
+        String state,
+        @Nullable String pause,
+        @Nullable String note,
+        int lines,
+        int checkedLines,
+        boolean needsApproval,
+        @Nullable String digest,
+        @Nullable String uploadedBy,
+        @Nullable String approvedBy,
+        Instant createdAt,
+        @Nullable Instant startedAt,
+        @Nullable Instant endedAt,
+        @Nullable BatchPreview preview,
+        @Nullable BatchProgress progress) {
+
+    /**
+     * What a batch will pay.
+     *
+     * @param totals The payable lines, by provider and currency.
+     * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate} and {@code refused}. The first two are paid.
+     * @param seconds The least time that sending takes at the providers' rate limits.
+     * @param dailyLimitLeftMinor By currency, what the caller could still refund today if the batch started now. A negative amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the start.
+     */
+    public record BatchPreview(
+            List<BatchTotal> totals,
+            Map<String, Integer> verdicts,
+            long seconds,
+            Map<String, Long> dailyLimitLeftMinor) {
+        static BatchPreview of(BatchReports.Preview preview) {
+            return new BatchPreview(
+                    preview.totals().stream().map(BatchTotal::of).toList(),
+                    words(preview.lines()),
+                    preview.duration().toSeconds(),
+                    preview.dailyLimitLeft());
+        }
+    }
+
+    /**
+     * The payable lines of one provider and currency.
+     *
+     * @param provider The provider's name.
+     * @param currency The currency.
+     * @param lines How many lines.
+     * @param amountMinor Their sum.
+     * @param balanceCovers Whether the balance at the provider covered the sum at the check, if the provider shows its balance.
+     */
+    public record BatchTotal(
+            String provider,
+            String currency,
+            int lines,
+            long amountMinor,
+            @Nullable Boolean balanceCovers) {
+        static BatchTotal of(BatchReports.Total total) {
+            Long balance = total.balanceMinor();
+            long sum = total.amount().minor();
+            return new BatchTotal(
+                    total.provider(),
+                    total.amount().currency(),
+                    total.lines(),
+                    sum,
+                    balance == null ? null : balance >= sum);
+        }
+    }
+
+    /**
+     * How far a batch has come.
+     *
+     * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code refused} and {@code skipped}.
+     * @param needsPerson How many lines need a person, by cause.
+     * @param expectedEnd An estimate of when no line will be waiting, while the batch runs.
+     */
+    public record BatchProgress(
+            Map<String, Integer> outcomes,
+            Map<String, Integer> needsPerson,
+            @Nullable Instant expectedEnd) {
+        static BatchProgress of(BatchReports.Progress progress) {
+            Map<String, Integer> causes = new LinkedHashMap<>();
+            progress.needsPerson().forEach(group -> causes.put(group.cause(), group.lines()));
+            return new BatchProgress(words(progress.lines()), causes, progress.expectedEnd());
+        }
+    }
+
+    /**
+     * A page of batches.
+     *
+     * @param items The batches, the newest first.
+     * @param nextCursor The {@code cursor} of the next page. The last page has none.
+     */
+    public record BatchPage(
+            List<BatchResponse> items, @Nullable String nextCursor) {}
+
+    /**
+     * A page of a batch's lines.
+     *
+     * @param items The lines, in the file's order.
+     * @param nextCursor The {@code cursor} of the next page. The last page has none.
+     */
+    public record LinePage(List<LineResponse> items, @Nullable String nextCursor) {}
+
+    /**
+     * A checked line of a batch.
+     *
+     * @param line Its number as a spreadsheet shows it; the header is line 1.
+     * @param operationKey Its key, if that is valid.
+     * @param paymentId The id under which its payment is registered, or will be.
+     * @param amountMinor Its amount, with {@code all} resolved.
+     * @param currency The amount's currency.
+     * @param verdict The result of its check, such as {@code ready} or {@code refused}.
+     * @param outcome What has become of it.
+     * @param code Why it is refused, has failed or is in review.
+     * @param detail For people: the column and the fix.
+     */
+    public record LineResponse(
+            long line,
+            @Nullable String operationKey,
+            @Nullable String paymentId,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
+            String verdict,
+            String outcome,
+            @Nullable String code,
+            @Nullable String detail) {
+        static LineResponse of(LineResult line) {
+            return new LineResponse(
+                    line.number(),
+                    line.key(),
+                    line.paymentId(),
+                    line.amount() == null ? null : line.amount().minor(),
+                    line.amount() == null ? null : line.amount().currency(),
+                    line.verdict().word(),
+                    line.outcome().word(),
+                    line.code(),
+                    line.message());
+        }
+    }
+
+    static BatchResponse of(
+            Batch batch, boolean forOperator, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
+        boolean mayQuoteOperator = batch.pause() == Batch.PauseReason.OPERATOR || batch.state() == Batch.State.CANCELLED;
+        return new BatchResponse(
+                batch.id(),
+                batch.scope().value(),
+                batch.name(),
+                batch.state().word(),
+                batch.pause() == null ? null : batch.pause().word(),
+                forOperator || !mayQuoteOperator ? batch.note() : null,
+                batch.lines(),
+                batch.checkedLines(),
+                batch.needsApproval(),
+                batch.digest(),
+                forOperator ? batch.uploadedBy() : null,
+                forOperator ? batch.approvedBy() : null,
+                batch.createdAt(),
+                batch.startedAt(),
+                batch.endedAt(),
+                preview,
+                progress);
+    }
+
+    private static Map<String, Integer> words(Map<? extends Worded, Integer> counts) {
+        Map<String, Integer> byWord = new LinkedHashMap<>();
+        counts.forEach((kind, count) -> byWord.put(kind.word(), count));
+        return byWord;
+    }
+}

@@ -1,0 +1,77 @@
+package dev.refundfence.app.cli;
+
+import java.util.Locale;
+import me.tongfei.progressbar.DelegatingProgressBarConsumer;
+import me.tongfei.progressbar.ProgressBar;
+import me.tongfei.progressbar.ProgressBarBuilder;
+import me.tongfei.progressbar.ProgressBarStyle;
+import me.tongfei.progressbar.ProgressState;
+import picocli.CommandLine.Help.Ansi;
+
+/** A progress bar. Without a terminal it prints a line every few seconds, and nothing in the first second. Thread-safe. */
+public final class ProgressDisplay implements AutoCloseable {
+
+    private static final int ON_A_TERMINAL_MILLIS = 200;
+    private static final int ELSEWHERE_MILLIS = 5_000;
+
+    private final ProgressBar bar;
+    private String lastLine = "";
+
+    /** {@code all} is the total number of steps. */
+    public ProgressDisplay(String task, long all) {
+        ProgressBarBuilder builder = new ProgressBarBuilder()
+                .setTaskName(task)
+                .setInitialMax(all)
+                // Keeps the elapsed time running while no step is made.
+                .continuousUpdate();
+        bar = Ansi.AUTO.enabled()
+                ? builder.setStyle(ProgressBarStyle.ASCII)
+                        .setUpdateIntervalMillis(ON_A_TERMINAL_MILLIS)
+                        .build()
+                : builder.setRenderer((progress, width) -> line(progress))
+                        .setConsumer(new DelegatingProgressBarConsumer(this::print))
+                        .setUpdateIntervalMillis(ELSEWHERE_MILLIS)
+                        .build();
+    }
+
+    private static String line(ProgressState progress) {
+        if (progress.getTotalElapsed().toSeconds() < 1) {
+            return "";
+        }
+        return String.format(
+                        Locale.ROOT,
+                        "%s: %d of %d after %d s %s",
+                        progress.getTaskName(),
+                        progress.getCurrent(),
+                        progress.getMax(),
+                        progress.getTotalElapsed().toSeconds(),
+                        progress.getExtraMessage())
+                .stripTrailing();
+    }
+
+    /** Skips a repeated line, because the library renders the last state twice. */
+    private synchronized void print(String line) {
+        if (!line.equals(lastLine)) {
+            System.out.println(line);
+            lastLine = line;
+        }
+    }
+
+    public void step() {
+        bar.step();
+    }
+
+    public void stepTo(long done) {
+        bar.stepTo(done);
+    }
+
+    /** Sets the message next to the bar; empty for none. */
+    public void setMessage(String message) {
+        bar.setExtraMessage(message);
+    }
+
+    @Override
+    public void close() {
+        bar.close();
+    }
+}

@@ -1,0 +1,135 @@
+package dev.refundfence.app.desk;
+
+import static dev.refundfence.app.desk.Messages.message;
+
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.store.query.RefundDetails.Refund;
+import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ReviewState;
+import dev.refundfence.store.review.Subject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * The forms that decide one refund, and that approve or reject a proposed decision about a refund or a payment.
+ * {@link ReviewService} checks whether a decision is allowed.
+ */
+@Controller
+class DecisionController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DecisionController.class);
+
+    private final RefundViews views;
+    private final ReviewService service;
+
+    DecisionController(RefundViews views, ReviewService service) {
+        this.views = views;
+        this.service = service;
+    }
+
+    @GetMapping("/desk/decide")
+    ModelAndView form(@RequestParam String scope, @RequestParam String key, CurrentUser user) {
+        RefundView view = views.read(scope, key, user);
+        return page(view, DecisionForm.initial(view), user);
+    }
+
+    /**
+     * {@code seen} is the time of the newest event that the form showed. After a refusal, later events are listed as
+     * changes.
+     */
+    @PostMapping("/desk/decide")
+    ModelAndView decide(
+            @RequestParam Instant seen,
+            @RequestParam Map<String, String> fields,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        String scope = fields.getOrDefault("scope", "");
+        String key = fields.getOrDefault("key", "");
+        DecisionForm form = DecisionForm.of(fields);
+        Refund refund = views.find(scope, key);
+        if (refund == null) {
+            throw RefundViews.notFound();
+        }
+        try {
+            ReviewService.Outcome outcome = service.resolve(
+                    new Subject.OfRefund(RefundViews.key(scope, key)), form.body(refund.currency()), user.name());
+            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
+            DecisionForm.flashSaved(redirect, outcome);
+            return new ModelAndView("redirect:" + user.refundLink(scope, key));
+        } catch (ProblemException refused) {
+            RefundView now = views.read(scope, key, user);
+            return DecisionForm.withRefusal(page(now, form.afterRefusal(now.standing()), user), refused, user)
+                    .addObject("changes", now.eventsAfter(seen));
+        }
+    }
+
+    /**
+     * {@code back} is the page that showed the proposal. If that is a refund's page, {@code seen} is the time of its
+     * newest event, so that after a refusal the page can mark what has changed.
+     */
+    @PostMapping("/desk/approve")
+    String approve(
+            @RequestParam long id,
+            @RequestParam String effect,
+            @RequestParam String back,
+            @RequestParam @Nullable Instant seen,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        Runnable approve = () -> service.approve(id, effect, user.name());
+        boolean isDone = Notice.runAndReport(approve, message("decide.approved"), message("decide.not_approved"), user, redirect);
+        return "redirect:" + LoginController.safeRedirectTarget(isDone || seen == null ? back : back + "&seen=" + seen);
+    }
+
+    @PostMapping("/desk/reject")
+    String reject(
+            @RequestParam long id,
+            @RequestParam String rejection,
+            @RequestParam String back,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        Runnable reject = () -> service.reject(id, rejection.strip(), user.name());
+        Notice.runAndReport(reject, message("decide.rejected"), message("decide.not_rejected"), user, redirect);
+        return "redirect:" + LoginController.safeRedirectTarget(back);
+    }
+
+    private ModelAndView page(RefundView view, DecisionForm form, CurrentUser user) {
+        List<Timeline.Event> latest = view.events()
+                .subList(Math.max(0, view.events().size() - 6), view.events().size());
+        return new ModelAndView("decide")
+                .addObject("view", view)
+                .addObject("summary", RefundSummary.of(view, user))
+                .addObject("form", form)
+                .addObject("impossible", impossible(view, user))
+                .addObject("latest", latest)
+                .addObject("changes", List.of())
+                .addObject("dashboard", views.dashboard(view))
+                .addObject("poll", RefundPageController.pollUrl(view));
+    }
+
+    /** The resolutions that are not possible now, grouped by the reason. */
+    private static Map<Message, List<Resolution>> impossible(RefundView view, CurrentUser user) {
+        Map<Message, List<Resolution>> impossible = new LinkedHashMap<>();
+        for (ReviewState.Choice choice : view.standing().choices()) {
+            if (choice.obstacle() != null) {
+                Message why = choice.resolution() == Resolution.SEND_AGAIN && view.totalsAroundSend() != null
+                        ? Message.of(message("reads.never_again"))
+                        : Message.refusal(ReviewService.problem(choice.obstacle()), user);
+                impossible.computeIfAbsent(why, any -> new ArrayList<>()).add(choice.resolution());
+            }
+        }
+        return impossible;
+    }
+}

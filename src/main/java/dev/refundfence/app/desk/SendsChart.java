@@ -1,0 +1,56 @@
+package dev.refundfence.app.desk;
+
+import dev.refundfence.store.operations.BacklogCounts.HourlyCalls;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A chart of one provider's sends in the last 24 hours, as stacked SVG bars in a box of 240 by 40 units. Templates call
+ * the public methods.
+ *
+ * @param hours the counts of the hours in which something was sent
+ */
+record SendsChart(List<HourlyCalls> hours) {
+
+    private static final int HOURS = 24;
+    private static final int STEP = 10;
+    private static final double HEIGHT = 40;
+
+    /**
+     * A rectangle that stands on the x axis. An hour's bars overlap, the tallest at the back, and so look stacked.
+     * {@code kind} is its CSS class.
+     */
+    record Bar(String kind, int x, double y, double height, HourlyCalls hour) {}
+
+    public List<Bar> bars() {
+        return hours.stream()
+                .flatMap(hour -> Stream.of(
+                        bar("sent", hour, hour.sent()),
+                        bar("unknown", hour, hour.unknown() + hour.failed()),
+                        bar("failed", hour, hour.failed())))
+                .filter(bar -> bar.height() > 0)
+                .toList();
+    }
+
+    // A bar is at least one unit high, so that one failure among thousands of sends still shows.
+    private Bar bar(String kind, HourlyCalls hour, int count) {
+        double height = count == 0 ? 0 : Math.max(1, HEIGHT * count / most());
+        return new Bar(kind, (HOURS - 1 - hour.hoursAgo()) * STEP, HEIGHT - height, height, hour);
+    }
+
+    public int most() {
+        return hours.stream().mapToInt(HourlyCalls::sent).max().orElse(0);
+    }
+
+    public int sent() {
+        return hours.stream().mapToInt(HourlyCalls::sent).sum();
+    }
+
+    public int unknown() {
+        return hours.stream().mapToInt(HourlyCalls::unknown).sum();
+    }
+
+    public int failed() {
+        return hours.stream().mapToInt(HourlyCalls::failed).sum();
+    }
+}

@@ -1,0 +1,44 @@
+package dev.refundfence.app.operator;
+
+import dev.refundfence.app.settings.RefundsProperties.Operator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.authority.AuthorityUtils;
+
+/**
+ * Who has sent a request to the desk or the operator API.
+ *
+ * @param name the person, which is the same for all their accounts
+ * @param authorities the account's present roles and callers, such as {@code reviewer} and {@code caller:shop}
+ */
+public record AuthenticatedOperator(String name, List<String> authorities) {
+
+    static final String CALLER = "caller:";
+    static final String ALL_CALLERS = "all-callers";
+
+    public static AuthenticatedOperator of(Operator account) {
+        return new AuthenticatedOperator(
+                account.recordedName(),
+                authorities(account.roles(), account.callers().isEmpty() ? null : account.callers()));
+    }
+
+    /** The roles, and an authority for each visible caller. Null {@code callers} means all. Empty without a role. */
+    static List<String> authorities(List<String> roles, @Nullable List<String> callers) {
+        Stream<String> visible =
+                callers == null ? Stream.of(ALL_CALLERS) : callers.stream().map(caller -> CALLER + caller);
+        return roles.isEmpty() ? roles : Stream.concat(roles.stream(), visible).toList();
+    }
+
+    public List<String> roles() {
+        return authorities.stream()
+                .filter(authority -> !authority.startsWith(CALLER) && !authority.equals(ALL_CALLERS))
+                .toList();
+    }
+
+    public UsernamePasswordAuthenticationToken toAuthentication() {
+        return UsernamePasswordAuthenticationToken.authenticated(
+                name, null, AuthorityUtils.createAuthorityList(authorities));
+    }
+}

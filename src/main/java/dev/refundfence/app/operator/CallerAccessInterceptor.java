@@ -1,0 +1,148 @@
+package dev.refundfence.app.operator;
+
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.store.database.VisibleCallers;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.HandlerMapping;
+
+/**
+ * Keeps an operator who is limited to some callers away from all others, at the desk and the operator API. For an operator of {@code shop}:
+ *
+ * <ol>
+ *   <li>a route that is not listed here is refused, such as the providers' page, the audit log and every new route;
+ *   <li>a request whose parameter or path variable {@code scope} names another caller is refused;
+ *   <li>the rest runs with {@link VisibleCallers}, so that lists, search, batches and proposals have only the rows of {@code shop}.
+ * </ol>
+ */
+public final class CallerAccessInterceptor implements HandlerInterceptor {
+
+    // The path patterns that a limited operator may use, exactly as the controllers spell them. Add one only if rules 2
+    // and 3 above cover all that it reads and writes.
+    private static final Set<String> ROUTES = Set.of(
+            "/desk",
+            "/desk/",
+            "/desk/news",
+            "/desk/zone",
+            "/desk/find",
+            "/desk/find.csv",
+            "/desk/refund",
+            "/desk/refund/news",
+            "/desk/decide",
+            "/desk/approve",
+            "/desk/reject",
+            "/desk/payment",
+            "/desk/payment/decide",
+            "/desk/new-refund",
+            "/desk/new-refund/provider",
+            "/desk/approval",
+            "/desk/approvals",
+            "/desk/approvals/approve",
+            "/desk/approvals/reject",
+            "/desk/many",
+            "/desk/many/decide",
+            "/desk/many/approve",
+            "/desk/many/results",
+            "/desk/many/clear/{cause:returned|orphans|events}",
+            "/desk/batches",
+            "/desk/batches/new",
+            "/desk/batches/upload",
+            "/desk/batch",
+            "/desk/batch.csv",
+            "/desk/batch/progress",
+            "/desk/batch/lines",
+            "/desk/batch/approve",
+            "/desk/batch/pause",
+            "/desk/batch/resume",
+            "/desk/batch/cancel",
+            "/operator/v1/api-docs",
+            "/operator/v1/reviews",
+            "/operator/v1/reviews/{scope}/{operationKey}/resolutions",
+            "/operator/v1/refunds",
+            "/operator/v1/refunds/{scope}/{operationKey}",
+            "/operator/v1/refunds/{scope}/{operationKey}/unwedge",
+            "/operator/v1/payments/{scope}/{paymentId}",
+            "/operator/v1/payments/{scope}/{paymentId}/resolutions",
+            "/operator/v1/resolutions/{id}/approve",
+            "/operator/v1/resolutions/{id}/reject",
+            "/operator/v1/batches",
+            "/operator/v1/batches/{id}",
+            "/operator/v1/batches/{id}/lines",
+            "/operator/v1/batches/{id}/result",
+            "/operator/v1/batches/{id}/start",
+            "/operator/v1/batches/{id}/pause",
+            "/operator/v1/batches/{id}/resume",
+            "/operator/v1/batches/{id}/cancel");
+
+    // These two lists of /desk/many hold entries of all callers, so a limited operator may not open them.
+    private static final Set<String> SHARED_CAUSES = Set.of("orphans", "events");
+
+    /** Whether this thread serves an operator who may not see all callers. */
+    public static boolean isLimited() {
+        return callers() != null;
+    }
+
+    /** The callers that the present operator may see; null if all, or if nobody is logged in. */
+    private static @Nullable Set<String> callers() {
+        Authentication operator = SecurityContextHolder.getContext().getAuthentication();
+        if (operator == null || operator instanceof AnonymousAuthenticationToken) {
+            return null;
+        }
+        Set<String> authorities = AuthorityUtils.authorityListToSet(operator.getAuthorities());
+        return authorities.contains(AuthenticatedOperator.ALL_CALLERS)
+                ? null
+                : authorities.stream()
+                        .filter(authority -> authority.startsWith(AuthenticatedOperator.CALLER))
+                        .map(authority -> authority.substring(AuthenticatedOperator.CALLER.length()))
+                        .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+        Set<String> callers = callers();
+        if (callers == null) {
+            return true;
+        }
+        if (!ROUTES.contains(String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)))
+                || values(request, "cause").anyMatch(SHARED_CAUSES::contains)
+                || !values(request, "scope").allMatch(scope -> scope.isEmpty() || callers.contains(scope))) {
+            throw refusal();
+        }
+        VisibleCallers.limitTo(callers);
+        return true;
+    }
+
+    @Override
+    public void afterCompletion(
+            HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable Exception failure) {
+        VisibleCallers.reset();
+    }
+
+    static ProblemException refusal() {
+        return new ProblemException(
+                OperatorProblem.ROLE_MISSING,
+                "your account is limited to some callers, and this concerns others; ask a colleague or your administrator");
+    }
+
+    private static Stream<String> values(HttpServletRequest request, String name) {
+        Object inPath = request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> all
+                ? all.get(name)
+                : null;
+        // Spring also binds scope[] to an argument that is named scope.
+        return Stream.concat(
+                Stream.ofNullable(inPath).map(String::valueOf),
+                Stream.of(name, name + "[]")
+                        .flatMap(spelling -> Stream.ofNullable(request.getParameterValues(spelling)))
+                        .flatMap(Stream::of));
+    }
+}

@@ -1,0 +1,74 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.http.Problem;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.RequestReader;
+import jakarta.servlet.http.HttpServletRequest;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+
+/**
+ * Security checks for every operator request. A logged-in browser also sends the password with requests from other sites (CSRF), so the
+ * password alone does not prove the operator's intent. Each check returns null if the request passes.
+ */
+public final class RequestSecurityChecks {
+
+    // Values of Sec-Fetch-Site. "none": the user typed the address. "same-site" would admit other ports and subdomains.
+    private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
+
+    private RequestSecurityChecks() {}
+
+    /** Passwords need TLS, unless they come from this machine. */
+    public static @Nullable Problem checkTls(HttpServletRequest request) {
+        InetAddress from = address(request);
+        // Tomcat removes the forwarding header of a trusted proxy. If one is left, an untrusted proxy has relayed the
+        // request.
+        boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
+        return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
+                ? null
+                : OperatorProblem.HTTPS_REQUIRED.toProblem(
+                        "passwords are taken only over https or from this machine;"
+                                + " behind a TLS proxy set server.forward-headers-strategy=native (docs/explanation/security.md)");
+    }
+
+    /** The request must not come from a page of another origin. */
+    public static @Nullable Problem checkSameOrigin(HttpServletRequest request) {
+        String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
+        boolean isOwn = OWN_SITE.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
+                && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
+                        .allMatch(own::equalsIgnoreCase);
+        return isOwn ? null : OperatorProblem.ORIGIN_FOREIGN.toProblem("requests from pages of other sites are refused");
+    }
+
+    /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */
+    static @Nullable Problem checkContentType(HttpServletRequest request) {
+        boolean isFile = request.getServletPath().matches("/operator/v1/(settlements/[^/]+|batches)")
+                && RequestReader.isCsv(request.getContentType());
+        return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
+                ? null
+                : RequestProblem.MEDIA_TYPE_UNSUPPORTED.toProblem(
+                        "send Content-Type: application/json, or text/csv for a file");
+    }
+
+    /** The sender's IP address, by which failed logins are limited. */
+    public static String remoteIp(HttpServletRequest request) {
+        InetAddress address = address(request);
+        return address == null ? "unknown" : address.getHostAddress();
+    }
+
+    /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */
+    private static @Nullable InetAddress address(HttpServletRequest request) {
+        String text = request.getRemoteAddr();
+        try {
+            // Brackets accept only an IPv6 literal, and ::ffff:a.b.c.d is read as IPv4.
+            return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : "[::ffff:" + text + "]");
+        } catch (UnknownHostException noLiteral) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.refundfence.app.reviews;
+
+import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.store.database.OperatorActions;
+import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.client.WorkflowServiceException;
+import java.security.Principal;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Replaces a refund's stuck workflow run. The fence makes this safe at any time. */
+@RestController
+class WorkflowRestartController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WorkflowRestartController.class);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+
+    private final RefundQueries refunds;
+    private final WorkflowClient client;
+    private final OperatorActions actions;
+
+    WorkflowRestartController(RefundQueries refunds, WorkflowClient client, OperatorActions actions) {
+        this.refunds = refunds;
+        this.client = client;
+        this.actions = actions;
+    }
+
+    /**
+     * The request to restart a refund's workflow.
+     *
+     * @param reason Why, in at most 500 characters.
+     */
+    record UnwedgeBody(@Nullable String reason) {}
+
+    /** {@code ended}: whether the refund had a workflow run, which was terminated. */
+    record Unwedged(String operationKey, boolean ended) {}
+
+    /**
+     * Terminates a refund's workflow run, if it has one, and starts a new one. That is safe at any time. A queued refund
+     * needs no run, and this does not move it up its queue.
+     */
+    @PostMapping(
+            path = "/operator/v1/refunds/{scope}/{operationKey}/unwedge",
+            produces = MediaType.APPLICATION_JSON_VALUE)
+    Unwedged unwedgeRefund(
+            @PathVariable String scope,
+            @PathVariable String operationKey,
+            @RequestBody(required = true) UnwedgeBody body,
+            Principal operator) {
+        String why = ResolutionBody.requireText("reason", body.reason());
+        RefundKey key = ReviewController.key(scope, operationKey);
+        RefundQueries.RefundWithExtras found = refunds.find(key);
+        if (found == null) {
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
+        }
+        var amount = new Money(found.refund().amountMinor(), found.refund().currency());
+        // The workflow's input omits reason and metadata, which may be personal and could not be erased from Temporal.
+        var refund = new RefundRequest(key, found.refund().paymentId(), amount, RefundRequest.Extras.NONE);
+        var about = OperatorActions.ActionTarget.refund(key, amount);
+        actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, about, null, why));
+        try {
+            // The operator's reason is omitted too.
+            boolean ended = terminate(key, "replaced by " + operator.getName());
+            RefundStarts.wake(client, refund);
+            LOG.info("The run of {} was replaced", key);
+            return new Unwedged(operationKey, ended);
+        } catch (WorkflowServiceException unavailable) {
+            throw new ProblemException(
+                    OperatorProblem.TEMPORAL_UNAVAILABLE, "Temporal is unavailable; it is safe to try again", RETRY_AFTER);
+        }
+    }
+
+    /** Terminates the refund's workflow run, and returns whether there was one. {@code why} is recorded in Temporal's history. */
+    private boolean terminate(RefundKey key, String why) {
+        try {
+            client.newUntypedWorkflowStub(WorkflowIds.forRefund(key)).terminate(why);
+            return true;
+        } catch (WorkflowNotFoundException none) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.refundfence.app.startup;
+
+import dev.refundfence.http.Problem;
+import dev.refundfence.http.ProblemResponses;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/** Maps database failures to 503 responses for all endpoints. Every request is idempotent, so a retry is safe. */
+@RestControllerAdvice
+public class DatabaseProblems extends ProblemResponses {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseProblems.class);
+
+    // A request can span several transactions, so earlier ones may have committed.
+    @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
+    ResponseEntity<Problem> databaseUnavailable(RuntimeException failure) {
+        LOG.warn("A request failed on the database: {}", failure.getMessage());
+        String why = failure instanceof DatabaseFailedException failed && failed.isOverload()
+                ? "all database connections are in use, and a part of the request may be done"
+                : "nobody knows whether it was stored";
+        return respond(
+                RequestProblem.DATABASE_UNAVAILABLE.toProblem(why + "; send the same request again to learn it"),
+                retryAfter(SOON));
+    }
+}

@@ -1,0 +1,219 @@
+package dev.refundfence.app.startup;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.limits.RequestPools;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.settings.RefundsProperties.Db;
+import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.store.database.DatabaseChecks;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.Schema;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.operations.ConsistencyCheck;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Migrates the database, and opens it after checking the server settings that the protocol depends on. */
+public final class DatabaseStartup {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseStartup.class);
+
+    // A workflow step holds a connection for one short transaction. More connections would only wait for each other's
+    // locks.
+    private static final int CONNECTIONS = 20;
+
+    private DatabaseStartup() {}
+
+    static HikariDataSource open(Db db) {
+        DatabaseLogin login = login(db);
+        HikariDataSource pool = null;
+        try {
+            pool = Databases.pool(login, "refunds", CONNECTIONS);
+            DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
+            if (!checks.isRestricted()) {
+                LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
+                        + " create a second user and run ./refunds migrate");
+                Schema.migrate(login, null, List.of());
+            } else if (checks.hasExtraGrants()) {
+                LOG.warn(
+                        "the database user has more rights than it needs: revoke all its rights, then run ./refunds migrate");
+            }
+            checks.run().forEach(LOG::warn);
+            return pool;
+        } catch (RuntimeException e) {
+            if (pool != null) {
+                pool.close();
+            }
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+        }
+    }
+
+    static RequestPools openForRequests(Db db, Transactions transactions) {
+        DatabaseLogin login = login(db);
+        try {
+            return new RequestPools(transactions, login, db.requestTimeout());
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+        }
+    }
+
+    /**
+     * Migrates the schema and grants the application user its rights. Never called in the serving process.
+     *
+     * @throws StartRefusedException if the database is unreachable or a migration fails
+     */
+    public static void migrate(
+            String url, String migrationUser, String migrationPassword, String user, String password) {
+        requireUrl(url);
+        try {
+            Schema.migrate(
+                    new DatabaseLogin(url, migrationUser, migrationPassword),
+                    user,
+                    hosts(new DatabaseLogin(url, user, password)));
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.MIGRATION.refusal(url, e);
+        }
+    }
+
+    /**
+     * Runs an audit of the database's records without a running application.
+     *
+     * @throws StartRefusedException if the database cannot be read
+     */
+    public static <T> T audit(DatabaseLogin login, Function<ConsistencyCheck, T> reading) {
+        requireUrl(login.url());
+        try (HikariDataSource pool = Databases.forReports(login)) {
+            return reading.apply(new ConsistencyCheck(new Transactions(pool)));
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.APPLICATION.refusal(login.url(), e);
+        }
+    }
+
+    private static List<String> hosts(DatabaseLogin application) {
+        String given = System.getenv().getOrDefault("REFUNDS_DB_USER_HOSTS", "");
+        if (!given.isBlank()) {
+            return List.of(given.strip().split(" *, *"));
+        }
+        try {
+            return List.of(Schema.hostOf(application));
+        } catch (SQLException noLogin) {
+            // The migration does not need that user's password. If "%" is the wrong host, the grant reports it.
+            LOG.debug("granting to {}@% after error {}", application.user(), noLogin.getErrorCode());
+            return List.of("%");
+        }
+    }
+
+    private static void requireUrl(String url) {
+        if (!Db.isUrl(url)) {
+            throw StartRefusedException.wrongConfiguration(List.of(Db.URL_RULE));
+        }
+    }
+
+    private static DatabaseLogin login(Db db) {
+        return new DatabaseLogin(
+                Objects.requireNonNull(db.url(), "checked by RefundsProperties.validate"),
+                Objects.requireNonNull(db.user(), "checked by RefundsProperties.validate"),
+                db.password());
+    }
+
+    /** Turns a database failure at start-up into a message with the cause and the fix. */
+    enum DatabaseAdvice {
+        APPLICATION(
+                "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD",
+                "Check the schema's name in REFUNDS_DB_URL, and run ./refunds migrate, which grants this user its rights."),
+        MIGRATION(
+                "REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD",
+                "Check the schema's name in REFUNDS_DB_URL, and let an administrator run: GRANT ALL ON <schema>.* TO"
+                        + " <migration user> WITH GRANT OPTION.");
+
+        private static final String TLS_ADVICE =
+                "Set sslMode in REFUNDS_DB_URL to what the server offers, such as ?sslMode=REQUIRED;"
+                        + " to verify its certificate, Java must trust the issuer.";
+        private static final String LOCK_ADVICE =
+                "Try again when the backup or other lock is over (SHOW PROCESSLIST); if there is none, check that"
+                        + " REFUNDS_DB_URL names MySQL's port.";
+
+        private final String login;
+        private final String missingRights;
+
+        DatabaseAdvice(String login, String missingRights) {
+            this.login = login;
+            this.missingRights = missingRights;
+        }
+
+        StartRefusedException refusal(String url, RuntimeException failure) {
+            List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                    .toList()
+                    .reversed();
+            String fix = causes.stream()
+                    .map(this::fix)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse("");
+            String where = RefundsProperties.Db.redactedUrl(url);
+            String cause = String.valueOf(causes.getFirst().getMessage()).replace(url, where);
+            return StartRefusedException.serviceMissing(
+                    "The database at " + where + " cannot be used: " + cause + "\n" + fix, failure);
+        }
+
+        private @Nullable String fix(Throwable cause) {
+            // The driver and Flyway have no error numbers for these.
+            String message = String.valueOf(cause.getMessage());
+            if (cause instanceof SSLException
+                    || message.contains("Public Key Retrieval")
+                    || message.contains("SSL Connection required")) {
+                return TLS_ADVICE;
+            }
+            if (message.contains("non-empty schema")) {
+                return "Name a schema of our own in REFUNDS_DB_URL: this one holds other tables.";
+            }
+            if (message.startsWith("Validate failed")) {
+                return "Use the version that made these tables, or a newer one. After a migration that broke off, see"
+                        + " docs/how-to/upgrade.md (a first installation: create the schema anew).";
+            }
+            return switch (cause) {
+                case UnknownHostException unknown -> "Correct the host name in REFUNDS_DB_URL.";
+                case SocketTimeoutException late when message.startsWith("Read") -> LOCK_ADVICE;
+                case SQLException sql when sql.getErrorCode() != 0 -> fix(sql.getErrorCode());
+                case SQLException sql
+                when "08S01".equals(sql.getSQLState()) ->
+                    "It does not answer. Start it (./refunds up does), or correct host and port in REFUNDS_DB_URL.";
+                default -> null;
+            };
+        }
+
+        /** The numbers are those of MySQL's and MariaDB's error references. */
+        private @Nullable String fix(int error) {
+            return switch (error) {
+                case 1045, 1698 -> "Check " + login + ", and that the user has an account for the host named here.";
+                case 1044, 1142, 1143, 1227 -> missingRights;
+                case 1133, 1410 ->
+                    "REFUNDS_DB_USER has no account for the host that was tried. Create the user; if it has a fixed"
+                            + " host, set REFUNDS_DB_USER_HOSTS to it, or give the right REFUNDS_DB_PASSWORD to have it found.";
+                case 1130 -> "Create the user for this machine's address: CREATE USER '<user>'@'<address>'.";
+                case 1129 -> "Let an administrator run: mysqladmin flush-hosts.";
+                case 1049 ->
+                    "Correct the schema's name in REFUNDS_DB_URL, or create it (docs/how-to/deploy.md, The database).";
+                case 1054, 1146 -> "Run ./refunds migrate of this version.";
+                case 1040, 1203, 1226 -> "Raise max_connections or the user's own limit: each instance takes 43.";
+                case 1205 -> LOCK_ADVICE;
+                case 1290, 1792, 1836 -> "Name the primary in REFUNDS_DB_URL, or switch read_only off.";
+                case 1665 -> "Set binlog_format=ROW on the server: STATEMENT cannot log READ COMMITTED transactions.";
+                case 1820, 1862 -> "Give the user a new password (ALTER USER), then update " + login + ".";
+                case 3118, 4151 -> "Let an administrator run: ALTER USER <user> ACCOUNT UNLOCK.";
+                case 3159 -> TLS_ADVICE;
+                default -> null;
+            };
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package dev.refundfence.app.temporal;
+
+import dev.refundfence.app.settings.StartRefusedException;
+import dev.refundfence.sql.CommitUnknownException;
+import dev.refundfence.sql.DatabaseFailedException;
+import dev.refundfence.store.operations.FailoverMonitor;
+import dev.refundfence.store.operations.FailoverMonitor.CheckResult;
+import dev.refundfence.store.operations.FailoverMonitor.State;
+import dev.refundfence.store.operations.NamespaceBinding;
+import dev.refundfence.store.operations.Standstills.Cause;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/**
+ * Runs the {@link FailoverMonitor} at start-up and regularly, and ends a process whose database is not that of its namespace. Two databases
+ * in one namespace would process each other's tasks. Thread-safe.
+ */
+final class NamespaceGuard implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NamespaceGuard.class);
+
+    /** How many check intervals an instance may go on sending after a successful check. So three checks in a row may fail. */
+    static final int CHECKS_PER_LEASE = 4;
+
+    private static final Set<Status.Code> DENIALS = Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
+
+    private final FailoverMonitor watch;
+    private final String namespace;
+    private final Set<String> providers;
+    private final Semaphore checking = new Semaphore(1);
+
+    NamespaceGuard(FailoverMonitor watch, String namespace, Set<String> providers) {
+        this.watch = watch;
+        this.namespace = namespace;
+        this.providers = Set.copyOf(providers);
+    }
+
+    /**
+     * Binds the namespace to this database if it has none, and waits for as long as Temporal is slow or unreachable. If the database may
+     * have lost commits, this waits {@link #CHECKS_PER_LEASE} more checks: heartbeats from another server would show that it is only a
+     * copy.
+     *
+     * @throws StartRefusedException if another database owns the namespace, Temporal denies access, or the database takes no writes
+     */
+    void bindOrRefuse(Duration checkEvery) throws InterruptedException {
+        for (int checks = 0; checkAtStart(checkEvery) == State.UNADOPTED && checks < CHECKS_PER_LEASE; checks++) {
+            LOG.info("waiting to see whether instances run on another copy of this database");
+            Thread.sleep(checkEvery);
+        }
+    }
+
+    private State checkAtStart(Duration checkEvery) throws InterruptedException {
+        int databaseFailures = 0;
+        while (true) {
+            try {
+                return check();
+            } catch (DatabaseFailedException | CommitUnknownException e) {
+                if (++databaseFailures == CHECKS_PER_LEASE) {
+                    throw StartRefusedException.serviceMissing("The database takes no heartbeat: " + e.getMessage(), e);
+                }
+            } catch (NamespaceBinding.UnavailableException e) {
+                if (DENIALS.contains(Status.fromThrowable(e).getCode())) {
+                    throw StartRefusedException.serviceMissing(
+                            "Temporal denies access to the record of which database uses namespace '" + namespace
+                                    + "': " + e.getMessage()
+                                    + "\nAllow this client to start, describe and terminate workflows there.",
+                            e);
+                }
+                LOG.warn("waiting for Temporal to say which database uses namespace {}: {}", namespace, e.getMessage());
+                Thread.sleep(checkEvery);
+            }
+        }
+    }
+
+    private State check() {
+        State state;
+        try {
+            state = stateOrRefuse(watch.check());
+        } catch (NamespaceBinding.UnavailableException unavailable) {
+            // Temporal is unreachable, but the database itself was checked, and may need an operator.
+            pauseIfAnOperatorIsNeeded();
+            throw unavailable;
+        }
+        pauseIfAnOperatorIsNeeded();
+        return state;
+    }
+
+    // At a fixed rate, because all tasks with a fixed delay share one thread.
+    @Scheduled(fixedRateString = "${refunds.db.check-every:5s}")
+    void haltIfNamespaceIsTaken() {
+        if (!checking.tryAcquire()) {
+            return;
+        }
+        try {
+            if (!isStillBound()) {
+                // A graceful shutdown would keep polling the other database's tasks. A crash loses nothing.
+                Runtime.getRuntime().halt(StartRefusedException.SERVICE_MISSING);
+            }
+        } finally {
+            checking.release();
+        }
+    }
+
+    /** False only if another database is known to own the namespace. */
+    boolean isStillBound() {
+        try {
+            check();
+        } catch (NamespaceBinding.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
+            LOG.warn(
+                    "the database could not be checked against Temporal; sends stop if that lasts: {}", e.getMessage());
+        } catch (StartRefusedException taken) {
+            LOG.error("namespace_taken: this instance stops. {}", taken.getMessage());
+            return false;
+        }
+        return true;
+    }
+
+    /** Spring calls this once the workers and the web server have stopped. */
+    @Override
+    public void close() {
+        checking.acquireUninterruptibly();
+        try {
+            watch.onShutdown();
+        } catch (NamespaceBinding.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
+            LOG.warn("Temporal or the database was not told that this instance has stopped: {}", e.getMessage());
+        }
+    }
+
+    private void pauseIfAnOperatorIsNeeded() {
+        Cause obstacle = watch.whyCannotSend();
+        if (obstacle != Cause.DATABASE_NOT_ADOPTED && obstacle != Cause.RESTORE_QUESTION_OPEN) {
+            return;
+        }
+        for (String provider : providers) {
+            if (watch.pauseIfUnadopted(provider)) {
+                LOG.error(
+                        "database_changed: {}, so sends to {} are paused; ./refunds resume {} says what to do",
+                        obstacle == Cause.RESTORE_QUESTION_OPEN
+                                ? "the database may have been restored while nothing watched it"
+                                : "the database may have lost commits",
+                        provider,
+                        provider);
+            }
+        }
+    }
+
+    private State stateOrRefuse(CheckResult found) {
+        String advice = switch (found.state()) {
+            case INTACT, RESTORE_SUSPECTED, UNADOPTED -> null;
+            case OTHER_TABLES ->
+                "Give this one a namespace of its own and set TEMPORAL_NAMESPACE."
+                        + "\nOnly if it replaces the other for good: stop the other's instances, then run"
+                        + "\n  temporal workflow delete --namespace " + namespace + " --workflow-id "
+                        + TemporalBindingStore.ID;
+            case REPLACED ->
+                "This is an old primary: an operator has adopted the other after a failover. Point REFUNDS_DB_URL at that one."
+                        + "\nOnly if the other is gone for good: give this server a new identity (delete auto.cnf in its data"
+                        + " folder; on MariaDB, change server_id), and adopt it.";
+            case ORIGINAL_IN_USE ->
+                "Id and schema are the same, but instances are still writing to the other."
+                        + "\nAfter a failover, stop the old server or its instances first."
+                        + "\nIf this is a copy for tests, give it a namespace of its own and set TEMPORAL_NAMESPACE.";
+        };
+        if (advice == null) {
+            return found.state();
+        }
+        throw StartRefusedException.serviceMissing(
+                "Temporal's namespace '" + namespace + "' belongs to another database."
+                        + "\n  its database: "
+                        + Objects.requireNonNull(found.owner()).database()
+                        + "\n  this one:     " + found.ours().database() + "\n" + advice,
+                null);
+    }
+}

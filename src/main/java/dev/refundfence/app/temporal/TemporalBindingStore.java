@@ -1,0 +1,169 @@
+package dev.refundfence.app.temporal;
+
+import com.google.protobuf.ByteString;
+import dev.refundfence.store.operations.NamespaceBinding;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.common.v1.Memo;
+import io.temporal.api.common.v1.Payload;
+import io.temporal.api.common.v1.SearchAttributes;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.common.v1.WorkflowType;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.api.taskqueue.v1.TaskQueue;
+import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
+import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
+import io.temporal.api.workflowservice.v1.StartWorkflowExecutionRequest;
+import io.temporal.api.workflowservice.v1.TerminateWorkflowExecutionRequest;
+import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc.WorkflowServiceBlockingStub;
+import io.temporal.common.converter.DataConverter;
+import io.temporal.common.converter.DataConverterException;
+import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the record of which database uses a namespace ({@link NamespaceBinding}) in the memo of a workflow that no worker ever runs. Starting,
+ * describing and terminating a workflow need no task queue and no administrator's rights, and retention never removes an open run.
+ * Thread-safe.
+ *
+ * <p>A write terminates the run that was read, and then starts the next. Only one writer can do either, and a terminated run can still be
+ * read. But a writer that stalls between its two calls could start its run between the two calls of a much later writer. So that this
+ * cannot undo an operator's adoption of another database, each adoption is also kept in a second workflow, which no heartbeat writes.
+ */
+final class TemporalBindingStore implements NamespaceBinding.BindingStore {
+
+    static final String ID = "refund-fence-database";
+
+    private static final String MEMO = "owner";
+    private static final DataConverter JSON = DefaultDataConverter.STANDARD_INSTANCE;
+
+    // Temporal leaves workflows with this attribute out of its lists, counts and batch operations.
+    private static final SearchAttributes UNLISTED = SearchAttributes.newBuilder()
+            .putIndexedFields(
+                    "TemporalNamespaceDivision",
+                    JSON.toPayload("RefundFenceDatabase").orElseThrow().toBuilder()
+                            .putMetadata("type", ByteString.copyFromUtf8("Keyword"))
+                            .build())
+            .build();
+
+    private final WorkflowServiceStubs stubs;
+    private final String namespace;
+    private final String id;
+    private final String adoptionId;
+    private final Duration timeout;
+
+    private record Run(WorkflowExecution execution, boolean isOpen, NamespaceBinding owner) {}
+
+    /** {@code timeout} is for each call. */
+    TemporalBindingStore(WorkflowServiceStubs stubs, String namespace, String id, Duration timeout) {
+        this.stubs = stubs;
+        this.namespace = namespace;
+        this.id = id;
+        this.adoptionId = id + "-adoption";
+        this.timeout = timeout;
+    }
+
+    @Override
+    public NamespaceBinding.VersionedBinding read() {
+        Run run = describe(id);
+        if (run == null) {
+            return new NamespaceBinding.VersionedBinding(null, null);
+        }
+        Run adoption = describe(adoptionId);
+        if (adoption != null
+                && adoption.owner.tables().equals(run.owner.tables())
+                && adoption.owner.epoch() > run.owner.epoch()) {
+            return new NamespaceBinding.VersionedBinding(adoption.owner, run);
+        }
+        return new NamespaceBinding.VersionedBinding(run.owner, run);
+    }
+
+    @Override
+    public boolean replace(NamespaceBinding.VersionedBinding read, NamespaceBinding owner) {
+        boolean isNewEpoch =
+                owner.epoch() > (read.owner() == null ? 0 : read.owner().epoch());
+        return replace(id, (Run) read.version(), owner)
+                && (!isNewEpoch || replace(adoptionId, describe(adoptionId), owner))
+                && owner.equals(read().owner());
+    }
+
+    private boolean replace(String workflowId, @Nullable Run old, NamespaceBinding owner) {
+        try {
+            if (old != null && old.isOpen) {
+                var unused = service()
+                        .terminateWorkflowExecution(TerminateWorkflowExecutionRequest.newBuilder()
+                                .setNamespace(namespace)
+                                .setWorkflowExecution(old.execution)
+                                .setReason("replaced by a newer record")
+                                .build());
+            }
+            start(workflowId, owner);
+            return true;
+        } catch (StatusRuntimeException e) {
+            // Another writer has terminated that run, or has started the next.
+            if (e.getStatus().getCode() == Status.Code.ALREADY_EXISTS
+                    || (old != null && e.getStatus().getCode() == Status.Code.NOT_FOUND)) {
+                return false;
+            }
+            throw unavailable(workflowId, e);
+        }
+    }
+
+    private void start(String workflowId, NamespaceBinding owner) {
+        var request = StartWorkflowExecutionRequest.newBuilder()
+                .setNamespace(namespace)
+                .setWorkflowId(workflowId)
+                .setWorkflowType(WorkflowType.newBuilder().setName("DatabaseRecordDoNotDelete"))
+                .setTaskQueue(TaskQueue.newBuilder().setName(ID))
+                .setMemo(Memo.newBuilder().putFields(MEMO, JSON.toPayload(owner).orElseThrow()))
+                .setRequestId(UUID.randomUUID().toString());
+        try {
+            var unused = service()
+                    .startWorkflowExecution(
+                            request.setSearchAttributes(UNLISTED).build());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
+                throw e;
+            }
+            // Temporal does not promise that clients may set that attribute, and sends must not depend on it.
+            var unused = service()
+                    .startWorkflowExecution(request.clearSearchAttributes().build());
+        }
+    }
+
+    private @Nullable Run describe(String workflowId) {
+        try {
+            WorkflowExecutionInfo run = service()
+                    .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()
+                            .setNamespace(namespace)
+                            .setExecution(WorkflowExecution.newBuilder().setWorkflowId(workflowId))
+                            .build())
+                    .getWorkflowExecutionInfo();
+            Payload memo = run.getMemo().getFieldsOrDefault(MEMO, Payload.getDefaultInstance());
+            return new Run(
+                    run.getExecution(),
+                    run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING,
+                    JSON.fromPayload(memo, NamespaceBinding.class, NamespaceBinding.class));
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+                return null;
+            }
+            throw unavailable(workflowId, e);
+        } catch (DataConverterException e) {
+            throw new NamespaceBinding.UnavailableException(
+                    "workflow " + workflowId + " was not started by this application: delete it", e);
+        }
+    }
+
+    private WorkflowServiceBlockingStub service() {
+        return stubs.blockingStub().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static NamespaceBinding.UnavailableException unavailable(String workflowId, StatusRuntimeException e) {
+        return new NamespaceBinding.UnavailableException("workflow " + workflowId + ": " + e.getMessage(), e);
+    }
+}

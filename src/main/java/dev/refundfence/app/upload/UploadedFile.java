@@ -1,0 +1,77 @@
+package dev.refundfence.app.upload;
+
+import dev.refundfence.core.Sha256;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.TextFiles;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import org.springframework.util.StreamUtils;
+
+/**
+ * A temporary copy of an uploaded file, which can be read more than once. Files hold customers' names, so only the
+ * owner can read the copy. On Unix it is unlinked at once, and so cannot outlive the process. Not thread-safe.
+ */
+public final class UploadedFile implements Closeable {
+
+    private static final int CHUNK = 64 * 1024;
+
+    private final FileChannel copy;
+
+    public UploadedFile() throws IOException {
+        copy = FileChannel.open(
+                Files.createTempFile("refunds-upload-", ".tmp"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    /**
+     * Copies the stream to disk, and returns its SHA-256 in hex. Throws a {@link ProblemException} if the stream breaks
+     * off or exceeds {@code mostBytes}, which must be a multiple of 1 MiB.
+     */
+    public String receive(InputStream bytes, long mostBytes) throws IOException {
+        MessageDigest digest = Sha256.newDigest();
+        OutputStream into = Channels.newOutputStream(copy);
+        byte[] chunk = new byte[CHUNK];
+        for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
+            if (copy.position() + length > mostBytes) {
+                throw new ProblemException(
+                        RequestProblem.BODY_TOO_LARGE,
+                        "the file may have at most " + (mostBytes >> 20) + " MiB; upload it in parts");
+            }
+            digest.update(chunk, 0, length);
+            into.write(chunk, 0, length);
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** Opens the copy as CSV from its start. Throws {@link IllegalArgumentException} if the header is unreadable. */
+    public CsvFile csv() throws IOException {
+        return new CsvFile(TextFiles.open(StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)))));
+    }
+
+    @Override
+    public void close() throws IOException {
+        copy.close();
+    }
+
+    private static int read(InputStream bytes, byte[] chunk) {
+        try {
+            return bytes.read(chunk);
+        } catch (IOException broken) {
+            throw new ProblemException(
+                    RequestProblem.REQUEST_INVALID,
+                    "the file broke off before its end, and nothing was stored; upload it again");
+        }
+    }
+}

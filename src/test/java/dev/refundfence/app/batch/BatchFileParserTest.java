@@ -1,0 +1,163 @@
+package dev.refundfence.app.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Scope;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.TextFiles;
+import dev.refundfence.store.batch.BatchLine;
+import dev.refundfence.store.batch.BatchUploads;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A file is read as a spreadsheet saves it. A wrong value refuses its line, and damage refuses the file. */
+class BatchFileParserTest {
+    private static final String HEADER = "operation_key,payment_id,amount,currency\n";
+    private static final Scope SHOP = new Scope("shop");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "operation_key,payment_id,amount_minor,currency,reason\nk,p,1250,EUR,event cancelled\n",
+                "\uFEFFOperation_Key;Payment_ID;Amount;Currency;;\r\nk;p;12,50;eur;;\r\n;;;;;\r\n;;;;;",
+                "currency\tamount\tpayment_id\toperation_key\nEUR\t 12.5 \tp\tk\n\n",
+                "operation_key,payment_id,amount,currency\nk,p,12.50,EUR",
+                "operation_key,payment_id,amount,currency,reason\nk,p,12.50,EUR,\"late, again\"",
+                "operation_key,payment_id,amount,currency,outcome,code,detail\nk,p,12.50,EUR,refused,x,y\n"
+            })
+    void every_way_of_saving_gives_the_same_refund(String text) throws IOException {
+        assertThat(requests(text)).singleElement().satisfies(request -> {
+            assertThat(request.key().value() + " " + request.paymentId()).isEqualTo("k p");
+            assertThat(new Money(request.amountMinor(), request.currency())).isEqualTo(new Money(1250, "EUR"));
+        });
+    }
+
+    @Test
+    void utf_16_is_read_and_another_encoding_is_refused() throws IOException {
+        String text = "operation_key,payment_id,amount,currency,reason\nk,p,1,TWD,ok\nl,p,\"1,500\",TWD,取消\n";
+
+        var line =
+                (BatchLine.Parsed) read(text.getBytes(StandardCharsets.UTF_16)).getLast();
+
+        assertThat(line.request().reason() + line.request().amountMinor()).isEqualTo("取消150000");
+        assertThat(refusal(text.getBytes(Charset.forName("Big5")))).startsWith("file_unreadable line 3");
+    }
+
+    @Test
+    void line_may_carry_its_payment_and_ask_for_all_that_is_left() throws IOException {
+        List<BatchLine.Request> lines = requests("""
+                operation_key,payment_id,provider,provider_payment_id,captured,amount,currency,metadata.order
+                a,ticket-1,stripe,pi_1,120,ALL,EUR,4711
+                b,,Stripe,pi_2,,all,,
+                c,ticket-3,,,,5,EUR,
+                """);
+
+        assertThat(lines).extracting(BatchLine.Request::paymentId).containsExactly("ticket-1", "pi_2", "ticket-3");
+        assertThat(lines).extracting(BatchLine.Request::amountMinor).containsExactly(null, null, 500L);
+        assertThat(lines.get(0).payment().captured()).isEqualTo(new Money(12_000, "EUR"));
+        assertThat(lines.get(0).metadata()).isEqualTo(Map.of("order", "4711"));
+        assertThat(lines.get(1).payment().captured()).isNull();
+        assertThat(lines.get(2).payment()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            k;p;;8.81E+15;5;EUR      | id_damaged
+            8,81E+15;p;;;5;EUR       | id_damaged
+            no key;p;;;5;EUR         | key_invalid
+            k;;;;5;EUR               | payment_invalid
+            k;p;;pi_1;5;EUR          | payment_invalid
+            k;p;;;5;                 | currency_invalid
+            k;p;;;all;Euro           | currency_invalid
+            k;p;;;;EUR               | amount_unreadable
+            k;p;;;1.500;EUR          | amount_unreadable
+            k;p;;;-5;EUR             | amount_unreadable
+            k;p;;;15,50;TWD          | amount_unreadable
+            """)
+    void wrong_value_refuses_only_its_line(String line, String code) throws IOException {
+        List<BatchLine> lines = read(utf8(
+                "operation_key;payment_id;provider;provider_payment_id;amount;currency\n" + line + "\nl;p;;;5;EUR\n"));
+
+        assertThat(((BatchLine.Invalid) lines.getFirst()).code()).isEqualTo(code);
+        assertThat(lines.getLast()).isInstanceOf(BatchLine.Parsed.class);
+    }
+
+    @Test
+    void damage_refuses_the_file_and_names_the_line() {
+        String good = HEADER + "k,p,5,EUR\n\n";
+
+        assertThat(refusal(good + "l,p,5")).startsWith("line_damaged line 4");
+        assertThat(refusal(good + "l,p,5,50,EUR\n")).startsWith("line_damaged line 4");
+        assertThat(refusal(good + "l,\"p,5,EUR\nm,p,5,EUR\n")).startsWith("line_damaged line 4");
+        assertThat(refusal(good + "l," + "p".repeat(8_000) + ",5,EUR\n")).startsWith("line_damaged line 4");
+        assertThat(refusal(good + "l,p,5,EU")).startsWith("file_cut_off line 4");
+        assertThat(refusal("operation_key,payment_id,currency,amount\nk,p,EUR,10"))
+                .startsWith("file_cut_off line 2");
+        assertThat(refusal(HEADER)).startsWith("no_lines line 2");
+    }
+
+    @Test
+    void wrong_header_says_what_to_change() {
+        assertThat(refusal("operation_key,payment_id,amount,amount_minor,currency\nk,p,5,5,EUR\n"))
+                .startsWith("header_invalid line 1: unknown columns: amount.");
+        assertThat(refusal("operation_key,payment,amount,currency\nk,p,5,EUR\n"))
+                .contains("missing columns: payment_id");
+        assertThat(refusal("payment_id,provider,provider_payment_id,captured_minor,currency\np,stripe,pi_1,5,EUR\n"))
+                .startsWith("payments_only line 1")
+                .contains("Add the columns operation_key and amount");
+    }
+
+    @Test
+    @Tag("slow")
+    void line_after_the_millionth_refuses_the_file() throws IOException {
+        byte[] bytes = utf8(HEADER + "k,p,all,\n".repeat(BatchUploads.MAX_LINES + 1));
+        try (CsvFile csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(bytes)))) {
+            BatchFileParser file = new BatchFileParser(csv, SHOP);
+
+            assertThat(catchThrowableOfType(RefusedFileException.class, () -> file.forEachRemaining(line -> {})))
+                    .hasMessageStartingWith("line 1000002:")
+                    .extracting(RefusedFileException::code)
+                    .isEqualTo(BatchProblem.TOO_MANY_LINES);
+        }
+    }
+
+    private static String refusal(String text) {
+        return refusal(utf8(text));
+    }
+
+    private static String refusal(byte[] bytes) {
+        RefusedFileException refused = catchThrowableOfType(RefusedFileException.class, () -> read(bytes));
+        assertThat(refused).isNotNull();
+        return refused.code().word() + " " + refused.getMessage();
+    }
+
+    private static List<BatchLine.Request> requests(String text) throws IOException {
+        return read(utf8(text)).stream()
+                .map(line -> ((BatchLine.Parsed) line).request())
+                .toList();
+    }
+
+    private static List<BatchLine> read(byte[] bytes) throws IOException {
+        try (CsvFile csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(bytes)))) {
+            List<BatchLine> lines = new ArrayList<>();
+            new BatchFileParser(csv, SHOP).forEachRemaining(lines::add);
+            return lines;
+        }
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

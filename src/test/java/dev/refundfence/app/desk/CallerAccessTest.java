@@ -1,0 +1,315 @@
+package dev.refundfence.app.desk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.Visitor.Reply;
+import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.batch.BatchLine;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.store.review.Subject;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+
+/** An operator of the caller {@code outlet} neither sees nor changes anything of {@code shop}, on any route of the desk and the operator API. */
+@Tag("service")
+@Tag("slow")
+class CallerAccessTest {
+
+    private static final String LIMITED = "limited to some callers";
+
+    /** Method, address and body of a request about {@code shop}, for each route that a limited operator may use. */
+    private static final String REQUESTS = """
+            GET /desk
+            GET /desk/find
+            GET /desk/find?q=$payment
+            GET /desk/find?q=debit-$payment
+            GET /desk/find?scope=shop
+            GET /desk/find.csv
+            GET /desk/refund?scope=shop&key=$review
+            GET /desk/refund?scope=outlet&scope=shop&key=$review
+            GET /desk/refund/news?scope=shop&key=$review&seen=2020-01-01T00:00:00Z
+            GET /desk/decide?scope=shop&key=$review
+            POST /desk/decide scope=shop&key=$review&seen=2020-01-01T00:00:00Z&resolution=look_up_again&version=$version&evidence=e&reason=r
+            POST /desk/approve id=$proposal&effect=$effect&back=/desk
+            POST /desk/reject id=$proposal&rejection=r&back=/desk
+            GET /desk/payment?scope=shop&id=$payment
+            GET /desk/payment?scope%5B%5D=shop&id=$payment
+            POST /desk/payment/decide scope=shop&id=$payment
+            GET /desk/new-refund?key=desk-0123456789abcdef&scope=shop
+            POST /desk/new-refund key=desk-$hex&payment=$payment&amount=1&reason=r&step=send
+            POST /desk/new-refund/provider provider=ledger&id=debit-$payment&scope=shop
+            GET /desk/approvals
+            GET /desk/approval?scope=shop&key=$asked
+            POST /desk/approvals/approve refund=outlet/x/$proposal/$effect
+            POST /desk/approvals/reject refund=outlet/x/$proposal/$effect&reason=r
+            GET /desk/many?cause=returned
+            POST /desk/many/decide cause=$cause&selected=shop/$review/$version&resolution=look_up_again&evidence=e&reason=r
+            POST /desk/many/approve selected=$proposal/$effect
+            POST /desk/many/results refund=shop/$review
+            POST /desk/many/clear/returned selected=$returned&reason=r
+            GET /desk/batches
+            POST /desk/batches/upload?scope=shop
+            POST /desk/batches/upload?scope%5B%5D=shop
+            GET /desk/batch?id=$batch
+            GET /desk/batch.csv?id=$batch
+            GET /desk/batch/progress?id=$running&seen=x
+            GET /desk/batch/lines?id=$batch
+            GET /desk/batch/cancel?id=$batch
+            POST /desk/batch/approve id=$batch&digest=$digest&repeatsMeant=true
+            POST /desk/batch/pause id=$running
+            POST /desk/batch/resume id=$paused&seen=$pausedAt
+            POST /desk/batch/cancel id=$batch&started=true&reason=r
+            GET /operator/v1/reviews
+            GET /operator/v1/refunds/shop/$review
+            GET /operator/v1/payments/shop/$payment
+            POST /operator/v1/refunds {"dry_run":false,"scope":"shop","operation_key":"k$hex","payment_id":"$payment","amount_minor":1,"currency":"EUR"}
+            POST /operator/v1/refunds/shop/$review/unwedge {}
+            POST /operator/v1/payments/shop/$payment/resolutions {}
+            POST /operator/v1/reviews/shop/$review/resolutions {"resolution":"look_up_again","version":"$version","evidence":"e","reason":"r"}
+            POST /operator/v1/resolutions/$proposal/approve {"effect":"$effect"}
+            POST /operator/v1/resolutions/$proposal/reject {"reason":"r"}
+            GET /operator/v1/batches
+            POST /operator/v1/batches?scope=shop {}
+            GET /operator/v1/batches/$batch
+            GET /operator/v1/batches/$batch/lines
+            GET /operator/v1/batches/$batch/result
+            POST /operator/v1/batches/$batch/start {"digest":"$digest"}
+            POST /operator/v1/batches/$running/pause {}
+            POST /operator/v1/batches/$paused/resume {}
+            POST /operator/v1/batches/$batch/cancel {}
+            """;
+
+    /** They show no data of a caller. The login's routes are for people who are not logged in. */
+    private static final Set<String> HARMLESS = Set.of(
+            "GET /desk/",
+            "GET /desk/news",
+            "GET /desk/zone",
+            "POST /desk/zone",
+            "GET /desk/new-refund/provider",
+            "GET /desk/batches/new",
+            "GET /operator/v1/api-docs",
+            "GET /desk/login",
+            "POST /desk/login/language");
+
+    private static DeskFixture desk;
+    private static Visitor insider;
+    private static Visitor outsider;
+
+    @BeforeAll
+    static void start() {
+        desk = new DeskFixture(Stream.of(account(3, "shop"), account(4, "outlet"))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
+        insider = visitor("of-shop");
+        outsider = visitor("of-outlet");
+    }
+
+    // Both accounts are Cleo's, whom the store's fixture knows as a reviewer and an approver.
+    private static List<String> account(int index, String caller) {
+        String operator = "--refunds.operators[" + index + "].";
+        return List.of(
+                operator + "name=of-" + caller,
+                operator + "password={noop}" + DeskFixture.SECRET,
+                operator + "roles=reviewer,approver",
+                operator + "person=cleo",
+                operator + "callers=" + caller,
+                "--refunds.clients." + caller + ".secrets=" + DeskFixture.SECRET);
+    }
+
+    private static Visitor visitor(String account) {
+        Visitor visitor = new Visitor(desk).logIn(account);
+        String password = account + ":" + DeskFixture.SECRET;
+        visitor.headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(password.getBytes(UTF_8)));
+        return visitor;
+    }
+
+    @AfterAll
+    static void stop() {
+        desk.close();
+    }
+
+    static Stream<String> requests() {
+        return REQUESTS.lines();
+    }
+
+    @ParameterizedTest
+    @MethodSource("requests")
+    void only_the_callers_own_operator_gets_through(String template) {
+        String request = new Scene().fill(template);
+
+        Outcome outside = Outcome.of(outsider, request);
+        Outcome inside = Outcome.of(insider, request);
+
+        assertThat(outside.reply().status()).isLessThan(500);
+        assertThat(outside.hasActed()).as("the outsider has acted").isFalse();
+        assertThat(outside.revealed()).isEmpty();
+        // Otherwise this request would pass without any limit.
+        assertThat(inside.hasActed()
+                        || !inside.revealed().isEmpty()
+                        || (outside.isLimited() && !inside.isLimited())
+                        || (outside.reply().status() == 404 && inside.reply().status() == 200)
+                        || template.contains("scope=outlet&scope=shop"))
+                .as("%s differs from %s", inside, outside)
+                .isTrue();
+    }
+
+    @Test
+    void every_other_route_is_refused() {
+        var routes = desk.context.getBean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
+        Set<String> refused = new TreeSet<>();
+        routes.getHandlerMethods()
+                .keySet()
+                .forEach(route -> route.getPatternValues().stream()
+                        .filter(path -> path.matches("/(desk|operator).*"))
+                        .map(path -> path.replace("**", "none"))
+                        .forEach(path -> route.getMethodsCondition()
+                                .getMethods()
+                                .forEach(method -> refused.add(method + " " + path))));
+        refused.removeAll(HARMLESS);
+        refused.removeIf(route -> requests()
+                .anyMatch(request -> request.matches(route.replaceAll("\\{[^}]+}", "[^/ ?]+") + "([ ?].*)?")));
+        refused.addAll(List.of(
+                "GET /desk/many?cause=orphans",
+                "GET /desk/many?cause=events",
+                "GET /desk/many?cause%5B%5D=events",
+                "POST /desk/many/decide cause=orphans",
+                "POST /desk/many/clear/orphans",
+                "POST /desk/many/clear/events"));
+
+        assertThat(refused).contains("GET /desk/audit.csv", "PUT /operator/v1/providers/{provider}");
+        assertThat(refused)
+                .allSatisfy(route -> assertThat(send(insider, route.replaceAll("\\{[^}]+}", "1"))
+                                .body())
+                        .as(route)
+                        .contains(LIMITED));
+    }
+
+    @Test
+    void forms_offer_only_the_operators_callers_and_pages() {
+        new Scene().fill("$payment");
+
+        assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund?key=desk-0123456789abcdef"))
+                .allSatisfy(page -> assertThat(outsider.get(page).body()).doesNotContain(">shop<", "/desk/audit"));
+        assertThat(insider.get("/desk/batches/new").body()).contains(">shop<");
+    }
+
+    @Test
+    void the_apis_document_is_open_to_a_limited_operator() {
+        assertThat(outsider.get("/operator/v1/api-docs").status()).isEqualTo(200);
+    }
+
+    private static Reply send(Visitor visitor, String request) {
+        String[] parts = (request + " ").split(" ", 3);
+        String body = parts[2].strip();
+        if (parts[0].equals("GET")) {
+            return visitor.get(parts[1]);
+        }
+        return parts[1].startsWith("/desk")
+                ? visitor.post(parts[1], body)
+                : visitor.send(parts[0], parts[1], "application/json", body);
+    }
+
+    /** {@code revealed}: what the reply says of {@code shop}, beyond what the request has said. */
+    private record Outcome(Reply reply, boolean hasActed, Set<String> revealed) {
+
+        private static final Pattern OF_SHOP = Pattern.compile("(?:pay|refund|asked)-\\d+|€15\\.00");
+
+        static Outcome of(Visitor visitor, String request) {
+            long before = actions();
+            Reply reply = send(visitor, request);
+            Set<String> revealed = OF_SHOP.matcher(reply.body())
+                    .results()
+                    .map(found -> found.group())
+                    .filter(name -> !request.contains(name))
+                    .collect(Collectors.toSet());
+            return new Outcome(reply, actions() > before, revealed);
+        }
+
+        private static long actions() {
+            return desk.store.transactions.read(sql -> sql.fetchSingle(
+                            "SELECT COUNT(*) FROM operator_actions WHERE operator = 'cleo' AND action <> 'export'")
+                    .get(0, Long.class));
+        }
+
+        boolean isLimited() {
+            return reply.status() == 403 && reply.body().contains(LIMITED);
+        }
+    }
+
+    /** One payment of {@code shop}, with a refund in review, a refund that Ann has asked for, and whatever else a request names. */
+    private static final class Scene {
+
+        private final StoreFixture store = desk.store;
+        private final String payment = store.payment();
+        private final long review = store.inReview(payment).jobId();
+        private final String asked = payment.replace("pay", "asked");
+        private final Map<String, String> values = new HashMap<>();
+
+        Scene() {
+            var line = new RefundRequestService.OperatorRefund("shop", asked, payment, 100, "EUR", "goodwill");
+            desk.context.getBean(RefundRequestService.class).request(line, false, "ann");
+            values.put("returned", "" + store.returned(store.closedAsSucceeded().jobId()));
+            values.put("batch", upload("state = 'checked'"));
+        }
+
+        String fill(String template) {
+            return Pattern.compile("\\$(\\w+)")
+                    .matcher(template)
+                    .replaceAll(name -> Matcher.quoteReplacement(values.computeIfAbsent(name.group(1), this::value)));
+        }
+
+        private String value(String name) {
+            var key = new RefundKey(StoreFixture.SHOP, new OperationKey(asked));
+            var request = store.resolutions.reviewState(new Subject.OfRefund(key));
+            return switch (name) {
+                case "payment" -> payment;
+                case "asked" -> asked;
+                case "review" -> store.rows.key(review).operationKey().value();
+                case "version" -> store.standing(review).version();
+                case "cause" -> store.rows.job(review).getReviewReason();
+                case "proposal" -> "" + request.proposal();
+                case "effect" -> request.effect();
+                case "hex" -> "%016x".formatted(review);
+                case "digest" -> "d".repeat(64);
+                case "running" -> upload("state = 'running', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6)");
+                case "paused" ->
+                    upload(
+                            "state = 'paused', pause = 'operator', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");
+                case "pausedAt" -> "2020-01-01T00:00:00Z";
+                default -> throw new IllegalArgumentException(name);
+            };
+        }
+
+        private String upload(String state) {
+            var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
+            BatchLine line = new BatchLine.Invalid(2, List.of(payment), null, "key_invalid", "operation_key is missing");
+            long id = new BatchUploads(store.transactions)
+                    .upload(file, List.of(line).iterator(), payment + "-" + state.length())
+                    .batch()
+                    .id();
+            store.rows.execute(
+                    "UPDATE batches SET checked_lines = line_count, totals = '[]', digest = REPEAT('d', 64), " + state
+                            + " WHERE id = " + id);
+            return "" + id;
+        }
+    }
+}

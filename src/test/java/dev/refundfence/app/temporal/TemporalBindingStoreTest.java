@@ -1,0 +1,89 @@
+package dev.refundfence.app.temporal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.services.TemporalServer;
+import dev.refundfence.store.operations.NamespaceBinding;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowStub;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The record of a namespace's database, on a Temporal server without any worker. */
+@Tag("service")
+class TemporalBindingStoreTest {
+    private static final NamespaceBinding OLD = new NamespaceBinding("tables", "a", 0, "stalled", 1, 0, false);
+    private static final NamespaceBinding ADOPTED = new NamespaceBinding("tables", "b", 1, "adopter", 1, 2, false);
+
+    @AutoClose("shutdownNow")
+    private final WorkflowServiceStubs stubs =
+            WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                    .setTarget(TemporalServer.shared().address())
+                    .build());
+
+    private final String id = "record-" + UUID.randomUUID();
+    private final TemporalBindingStore registry = new TemporalBindingStore(stubs, "default", id, Duration.ofMinutes(1));
+
+    private WorkflowStub workflow() {
+        return WorkflowClient.newInstance(stubs).newUntypedWorkflowStub(id);
+    }
+
+    @Test
+    void of_the_writers_that_have_read_the_same_record_one_wins() {
+        for (int round = 0; round < 3; round++) {
+            NamespaceBinding.VersionedBinding read = registry.read();
+
+            var writes = LongStream.range(10L * round, 10L * round + 4)
+                    .mapToObj(beat -> CompletableFuture.supplyAsync(
+                            () -> registry.replace(read, new NamespaceBinding("tables", "a", 0, "one", beat, 0, false)),
+                            Thread::startVirtualThread))
+                    .toList();
+
+            assertThat(writes.stream().map(CompletableFuture::join)).containsOnlyOnce(true);
+        }
+    }
+
+    @Test
+    void instance_that_stalled_after_its_read_cannot_undo_an_adoption() {
+        registry.replace(registry.read(), OLD);
+        NamespaceBinding.VersionedBinding stale = registry.read();
+        assertThat(registry.replace(registry.read(), ADOPTED)).isTrue();
+
+        assertThat(registry.replace(stale, OLD)).isFalse();
+
+        assertThat(registry.read().owner()).isEqualTo(ADOPTED);
+    }
+
+    @Test
+    void instance_that_stalled_in_the_middle_of_its_write_cannot_undo_an_adoption() {
+        registry.replace(registry.read(), OLD);
+        workflow().terminate("the first half of the stalled write");
+        NamespaceBinding.VersionedBinding terminated = registry.read();
+        assertThat(terminated.owner()).isEqualTo(OLD);
+        assertThat(registry.replace(terminated, ADOPTED)).isTrue();
+        workflow().terminate("the first half of a later write");
+
+        assertThat(registry.replace(terminated, OLD)).isFalse();
+
+        assertThat(registry.read().owner()).isEqualTo(ADOPTED);
+    }
+
+    @Test
+    void record_has_the_attribute_that_keeps_it_out_of_the_lists() {
+        registry.replace(registry.read(), OLD);
+
+        assertThat(workflow()
+                        .describe()
+                        .getWorkflowExecutionInfo()
+                        .getSearchAttributes()
+                        .getIndexedFieldsMap())
+                .containsKey("TemporalNamespaceDivision");
+    }
+}

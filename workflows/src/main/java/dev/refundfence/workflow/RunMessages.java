@@ -1,0 +1,135 @@
+package dev.refundfence.workflow;
+
+import static dev.refundfence.workflow.RefundSteps.acceptStep;
+import static dev.refundfence.workflow.RefundSteps.localStep;
+
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundResult;
+import io.temporal.workflow.CompletablePromise;
+import io.temporal.workflow.Workflow;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Handles a run's updates and signals (accept, cancel, wake), and tracks what they mean for its next claim. */
+final class RunMessages {
+    private static final RefundOrder UNREADABLE = RefundOrder.keyOnly("", "");
+
+    private final RefundOrder input;
+    private final OperatorView view;
+    // The result of accepting the run's input. Null if that input is only the key of a stored refund.
+    private final @Nullable CompletablePromise<AcceptAnswer> inputAnswer;
+
+    private boolean woken;
+    private boolean callerWaits;
+    // One acceptance may serve several updates, and only the first gets "accepted".
+    private boolean acceptedReported;
+    private int acceptsInProgress;
+
+    RunMessages(RefundOrder input, OperatorView view) {
+        this.input = input;
+        this.view = view;
+        this.inputAnswer = RefundOrders.keyIfKeyOnly(input) == null ? Workflow.newPromise() : null;
+    }
+
+    /**
+     * Replaces null (missing or malformed input) by a request that is refused. Throwing would block the run for ever.
+     */
+    static RefundOrder orUnreadable(@Nullable RefundOrder order) {
+        return Objects.requireNonNullElse(order, UNREADABLE);
+    }
+
+    /** A request that has only the key of this run's refund. */
+    RefundOrder keyOnlyRequest() {
+        return RefundOrder.keyOnly(input.scope(), input.operationKey());
+    }
+
+    /** Accepts the request that started the run, if any. Returns the run's result if it has no refund; else null. */
+    @Nullable
+    RefundResult acceptOwnOrder() {
+        if (inputAnswer == null) {
+            return null;
+        }
+        inputAnswer.complete(store(input));
+        // Go on even if the input was refused, when an update or an HTTP request has stored another request under this
+        // key meanwhile.
+        return isUnchangedSinceClaim() || RefundOrders.keyIfKeyOnly(keyOnlyRequest()) == null ? ClientResults.resultWithoutProcessing(inputAnswer.get()) : null;
+    }
+
+    AcceptAnswer accept(RefundOrder order) {
+        // Share the input's acceptance only while it is running. Later, ask the database again: a failover may have
+        // lost the row.
+        AcceptAnswer answer = inputAnswer != null && !inputAnswer.isCompleted() && order.equals(input)
+                ? shareAnswer(inputAnswer.get())
+                : store(order);
+        callerWaits |= ClientResults.callMayFollow(answer);
+        return answer;
+    }
+
+    private AcceptAnswer shareAnswer(AcceptAnswer answer) {
+        if (acceptedReported && answer instanceof AcceptAnswer.Accepted first) {
+            return new AcceptAnswer.AlreadyAccepted(first.refund());
+        }
+        acceptedReported = true;
+        return answer;
+    }
+
+    private AcceptAnswer store(RefundOrder order) {
+        if (order.equals(UNREADABLE)) {
+            return new AcceptAnswer.Refused(
+                    RefusalCode.BODY_INVALID,
+                    "the order must be a JSON object with the fields and types of RefundOrder");
+        }
+        acceptsInProgress++;
+        try {
+            AcceptAnswer answer =
+                    acceptStep("accept " + RefundOrders.describe(order)).accept(order);
+            woken |= ClientResults.isStored(answer);
+            view.showAccepted(answer);
+            return answer;
+        } finally {
+            acceptsInProgress--;
+        }
+    }
+
+    CancelAnswer cancel(@Nullable String signature) {
+        // Wait for running acceptances. A cancel that overtook one would find no row, and the refund would be sent.
+        Workflow.await(() -> acceptsInProgress == 0 && (inputAnswer == null || inputAnswer.isCompleted()));
+        CancelAnswer answer = localStep("cancel " + RefundOrders.describe(keyOnlyRequest())).cancel(keyOnlyRequest().signed(signature));
+        if (answer instanceof CancelAnswer.Cancelled done) {
+            view.update(done.status(), "claim");
+            woken = true;
+        }
+        callerWaits = ClientResults.callMayFollow(answer);
+        return answer;
+    }
+
+    void wake() {
+        woken = true;
+    }
+
+    boolean isWoken() {
+        return woken;
+    }
+
+    /** Waits for all updates to finish. Returns true if no update or signal has reported a change since the last claim. */
+    boolean isUnchangedSinceClaim() {
+        Workflow.await(Workflow::isEveryHandlerFinished);
+        return !woken;
+    }
+
+    /**
+     * Waits for all updates to finish, so that the claim sees their effects. Returns whether a caller's response is waiting for
+     * the end of this workflow task.
+     */
+    boolean prepareClaim() {
+        Workflow.await(Workflow::isEveryHandlerFinished);
+        boolean waits = callerWaits;
+        callerWaits = false;
+        woken = false;
+        return waits;
+    }
+}
