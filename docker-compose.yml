@@ -50,7 +50,7 @@ services:
       - --search-attribute=RefundPaymentId=Keyword
       - --search-attribute=RefundProvider=Keyword
       - --search-attribute=RefundReviewReason=Keyword
-      - --search-attribute=RefundScope=Keyword
+      - --search-attribute=RefundCaller=Keyword
       - --search-attribute=RefundState=Keyword
       - --dynamic-config-value=history.transferProcessorMaxPollRPS=2000
       - --dynamic-config-value=matching.numTaskqueueReadPartitions=1
@@ -79,9 +79,9 @@ services:
       LEDGER_DB_URL: jdbc:mysql://database:3306/ledger?connectTimeout=3000&socketTimeout=15000&connectionTimeZone=UTC&forceConnectionTimeZoneToSession=true&useAffectedRows=false&sslMode=PREFERRED&allowPublicKeyRetrieval=true
       LEDGER_DB_USER: ledger
       LEDGER_DB_PASSWORD: ${STACK_LEDGER_DB_PASSWORD:?run deploy/make-secrets}
-      LEDGER_CLIENTS_REFUNDS_SECRETS_0: ${STACK_LEDGER_SECRET:?run deploy/make-secrets}
-      LEDGER_CLIENTS_REFUNDS_WEBHOOK_URL: http://application:8080/webhooks/ledger
-      LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET: ${STACK_WEBHOOK_SECRET:?run deploy/make-secrets}
+      LEDGER_CALLERS_REFUNDS_SECRETS_0: ${STACK_LEDGER_SECRET:?run deploy/make-secrets}
+      LEDGER_CALLERS_REFUNDS_WEBHOOK_URL: http://application:8080/webhooks/ledger
+      LEDGER_CALLERS_REFUNDS_WEBHOOK_SECRET: ${STACK_WEBHOOK_SECRET:?run deploy/make-secrets}
       SERVER_PORT: "8090"
       # Reachable from outside its container; the port mappings below restrict it to this machine.
       SERVER_ADDRESS: 0.0.0.0
@@ -136,8 +136,8 @@ services:
       REFUNDS_PROVIDERS_LEDGER_BASE_URL: http://ledger:8090
       REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:?run deploy/make-secrets}
       REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:?run deploy/make-secrets}
-      # To request refunds: REFUNDS_CLIENT=shop and REFUNDS_SECRET with this value from .env.
-      REFUNDS_CLIENTS_SHOP_SECRETS_0: ${STACK_CLIENT_SECRET:?run deploy/make-secrets}
+      # To request refunds: REFUNDS_CALLER=shop and REFUNDS_SECRET with this value from .env.
+      REFUNDS_CALLERS_SHOP_SECRETS_0: ${STACK_CALLER_SECRET:?run deploy/make-secrets}
       # For the review commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with this value from .env.
       REFUNDS_OPERATORS_0_NAME: operator
       REFUNDS_OPERATORS_0_PASSWORD: "{noop}${STACK_OPERATOR_PASSWORD:?run deploy/make-secrets}"

@@ -31,7 +31,7 @@
     <module>libs/http</module>
     <module>providers/api</module>
     <module>providers/testkit</module>
-    <module>providers/stand-ins</module>
+    <module>providers/fakes</module>
     <module>providers/built-in</module>
     <module>clients/java</module>
     <module>clients/testkit</module>
@@ -53,7 +53,7 @@
     <!-- False in the modules that others depend on, which a release stages. -->
     <internal>true</internal>
     <!-- The modules that are in neither production jar, and so not in the bill of materials. -->
-    <not.shipped>refund-fence-provider-testkit,refund-fence-stand-ins,refund-fence-client-testkit,refund-fence-spring-boot-starter,refund-fence-services,refund-fence-ledger-faults,refund-fence-dev-cli</not.shipped>
+    <not.shipped>refund-fence-provider-testkit,refund-fence-fakes,refund-fence-client-testkit,refund-fence-spring-boot-starter,refund-fence-services,refund-fence-ledger-faults,refund-fence-dev-cli</not.shipped>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <!-- Boot 4.1.2 names two versions that are not published everywhere; these are. -->
@@ -114,7 +114,7 @@
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-providers</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-stand-ins</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-fakes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.greenbytes.http</groupId><artifactId>structured-fields</artifactId><version>${structured-fields.version}</version></dependency>
       <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version></dependency>
       <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version></dependency>

@@ -26,7 +26,7 @@ settings:
     # The addresses of the ingress controllers' pods, and no others.
     tomcat.remoteip.internal-proxies: 10\.42\.7\.\d+
   refunds:
-    clients.shop.limits.EUR: 5000000
+    callers.shop.limits.EUR: 5000000
     providers.ledger.base-url: https://ledger.example.com
     operators:
       - {name: ann, password: "${password-of-ann}", roles: [reviewer, approver]}

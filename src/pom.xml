@@ -122,8 +122,8 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- The store's fixture, for the tests of the desk. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <!-- Stripe's stand-in. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-stand-ins</artifactId><scope>test</scope></dependency>
+    <!-- Stripe's fake. -->
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-fakes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><scope>test</scope></dependency>
     <!-- Validates against the providers' own API descriptions. -->
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version><scope>test</scope></dependency>
@@ -182,7 +182,7 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs combine.children="append">
-            <arg>-Ajavadoc.packages=dev.refundfence.app.orders,dev.refundfence.app.batch,dev.refundfence.app.reviews,dev.refundfence.app.operator</arg>
+            <arg>-Ajavadoc.packages=dev.refundfence.app.intake,dev.refundfence.app.batch,dev.refundfence.app.reviews,dev.refundfence.app.operator</arg>
           </compilerArgs>
         </configuration>
       </plugin>

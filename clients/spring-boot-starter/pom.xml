@@ -25,7 +25,7 @@
     <!-- Comes with that starter. Only the tests name it. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- Stores an order in its row, and reads events. -->
+    <!-- Stores a refund request in its row, and reads events. -->
     <dependency><groupId>com.fasterxml.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId></dependency>
     <!-- Verifies the signature of an event. -->
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId></dependency>

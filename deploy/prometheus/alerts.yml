@@ -192,16 +192,16 @@ groups:
           summary: "A caller asks for more than its daily limit"
           runbook: docs/how-to/runbook.md#refunddailylimitreached
 
-      - alert: RefundOrdersUnsigned
+      - alert: RefundRequestsUnsigned
         expr: sum(increase(refund_requests_total{answer=~"signature_missing|signature_invalid"}[15m])) > 0
         labels: {severity: page}
         annotations:
           summary: "Refunds are asked for through Temporal without their caller's signature"
-          runbook: docs/how-to/runbook.md#refundordersunsigned
+          runbook: docs/how-to/runbook.md#refundrequestsunsigned
 
       - alert: RefundRequestAltered
         expr: max(refund_review_open{reason="request_altered"}) > 0
         labels: {severity: page}
         annotations:
-          summary: "A stored request differs from its order"
+          summary: "A stored request differs from its refund"
           runbook: docs/how-to/runbook.md#refundrequestaltered

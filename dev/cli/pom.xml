@@ -17,7 +17,7 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-app</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-stand-ins</artifactId></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-fakes</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId></dependency>
     <!-- The late worker is made of the application's own parts. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-activities</artifactId></dependency>

@@ -1,12 +1,12 @@
 // Requests a refund and waits for its outcome. It may be run again with the same key, and pays once.
 // usage: node refund.mjs KEY PAYMENT_ID CENTS      after: npm ci
-// It reads REFUND_FENCE_URL, REFUND_FENCE_SCOPE and REFUND_FENCE_SECRET.
+// It reads REFUND_FENCE_URL, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
 import { createHash, randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { createSigner, httpbis } from 'http-message-signatures';
 
-const { REFUND_FENCE_URL, REFUND_FENCE_SCOPE, REFUND_FENCE_SECRET } = process.env;
-const signer = createSigner(Buffer.from(REFUND_FENCE_SECRET), 'hmac-sha256', REFUND_FENCE_SCOPE);
+const { REFUND_FENCE_URL, REFUND_FENCE_CALLER, REFUND_FENCE_SECRET } = process.env;
+const signer = createSigner(Buffer.from(REFUND_FENCE_SECRET), 'hmac-sha256', REFUND_FENCE_CALLER);
 
 // Repeats the request, with the same key and a new signature, until the service answers.
 async function call(method, path, key, json) {

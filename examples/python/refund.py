@@ -1,7 +1,7 @@
 """Requests a refund and waits for its outcome. It may be run again with the same key, and pays once.
 
 usage: python refund.py KEY PAYMENT_ID CENTS      after: pip install -r requirements.txt
-It reads REFUND_FENCE_URL, REFUND_FENCE_SCOPE and REFUND_FENCE_SECRET.
+It reads REFUND_FENCE_URL, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.
 """
 import json
 import os
@@ -28,7 +28,7 @@ def call(method, path, key=None, body=None):
         request = SimpleNamespace(method=method, url=os.environ["REFUND_FENCE_URL"] + path, headers=headers)
         HTTPMessageSigner(signature_algorithm=algorithms.HMAC_SHA256, key_resolver=Secret()).sign(
             request,
-            key_id=os.environ["REFUND_FENCE_SCOPE"],
+            key_id=os.environ["REFUND_FENCE_CALLER"],
             label="sig1",
             nonce=secrets.token_hex(16),
             covered_component_ids=["@method", "@path", "@query"] + (["content-digest", "idempotency-key"] if body else []),

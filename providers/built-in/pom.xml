@@ -20,7 +20,7 @@
     <!-- Reads the JSON of Stripe and the ledger. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-stand-ins</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-fakes</artifactId><scope>test</scope></dependency>
     <!-- The second opinion on our form for Stripe, our check of its signatures and the API version. -->
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><scope>test</scope></dependency>
     <!-- Reads the cassettes of RecordingsTest. -->

@@ -24,7 +24,7 @@ class Signed(AuthBase):
             covered.append("idempotency-key")
         HTTPMessageSigner(signature_algorithm=algorithms.HMAC_SHA256, key_resolver=Keys()).sign(
             request,
-            key_id=os.environ["REFUNDS_CLIENT"],
+            key_id=os.environ["REFUNDS_CALLER"],
             label="sig1",
             nonce=secrets.token_hex(16),
             covered_component_ids=covered,

@@ -1,6 +1,6 @@
 """A client of the ledger that shares no line with it: the profile of docs/reference/signed-requests.md, by a library of other people.
 
-Arguments: the ledger's address, and the client's name. The secret comes from LEDGER_SECRET. Prints one line for each call:
+Arguments: the ledger's address, and the caller's name. The secret comes from LEDGER_SECRET. Prints one line for each call:
 its name, the status, and the code of the problem or the answer's status.
 """
 import datetime
@@ -13,7 +13,7 @@ import urllib.parse
 
 from http_message_signatures import HTTPMessageSigner, HTTPSignatureKeyResolver, algorithms
 
-ADDRESS, CLIENT = sys.argv[1:]
+ADDRESS, CALLER = sys.argv[1:]
 SECRET = os.environ["LEDGER_SECRET"]
 DEBITS, REFUNDS = "/ledger/v1/debits", "/ledger/v1/refunds"
 
@@ -46,7 +46,7 @@ class Request:
             covered.append("idempotency-key")
         HTTPMessageSigner(signature_algorithm=algorithms.HMAC_SHA256, key_resolver=Keys(secret)).sign(
             self,
-            key_id=CLIENT,
+            key_id=CALLER,
             label="sig1",
             created=datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(seconds=age),
             nonce=nonce or secrets.token_hex(16),

@@ -1,6 +1,6 @@
 -- What the application's own database user may do. MySQL can only grant, not deny, so each table is named; the append-only tables get
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
--- UPDATE names columns where the others say whose money goes where: what was ordered or proposed never changes.
+-- UPDATE names columns where the others say whose money goes where: what was requested or proposed never changes.
 -- A table that is written with ON DUPLICATE KEY UPDATE names no columns: MariaDB demands UPDATE on every inserted column for it.
 GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, currency, captured_minor, id_corrected_at,
     reserved_minor, refunded_minor, outside_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version, first_refused_at, plain) ON `${schema}`.payments TO ${accounts};

@@ -14,14 +14,14 @@
 
 -- Refunds and their fence -------------------------------------------------------------------------------------------
 
--- One refund, identified by its caller (scope) and its operation key.
+-- One refund, identified by its caller and its operation key.
 -- Each claim raises attempt, and every later write names state, attempt and claim_id in its WHERE clause: the fence.
 CREATE TABLE refund_jobs (
     id                 BIGINT       NOT NULL AUTO_INCREMENT,
 
     -- The refund request. Only an erasure changes it, by removing reason and metadata.
     -- request_hash tells a repeated request from a different one under the same key.
-    scope              VARCHAR(64)  NOT NULL,
+    caller             VARCHAR(64)  NOT NULL,
     operation_key      VARCHAR(128) NOT NULL,
     request_hash       CHAR(64)     NOT NULL,
     payment_id         VARCHAR(128) NOT NULL,
@@ -109,7 +109,7 @@ CREATE TABLE refund_jobs (
         IF(batch_id IS NULL, NULL, IF(closed_at IS NULL, waits_for, state))) STORED /* [jooq ignore stop] */,
     content_since      DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_refund_jobs PRIMARY KEY (id),
-    CONSTRAINT uk_refund_jobs_scope_operation_key UNIQUE (scope, operation_key),
+    CONSTRAINT uk_refund_jobs_caller_operation_key UNIQUE (caller, operation_key),
     CONSTRAINT uk_refund_jobs_provider_key UNIQUE (provider_key, provider, provider_account),
     CONSTRAINT uk_refund_jobs_provider_refund_id UNIQUE (provider, provider_account, provider_refund_id),
     CONSTRAINT ck_refund_jobs_amount CHECK (amount_minor > 0),
@@ -130,20 +130,20 @@ CREATE TABLE refund_jobs (
 -- The refunds of all providers in one state, such as those in review.
 CREATE INDEX ix_refund_jobs_state ON refund_jobs (state, created_at);
 -- The dispatcher's queues: one for each lane, caller and batch of an account.
-CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, scope, queue_batch_id, due_at);
+CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, caller, queue_batch_id, due_at);
 -- A batch's refunds in searches, and its progress.
 CREATE INDEX ix_refund_jobs_batch_created ON refund_jobs (batch_id, created_at);
 CREATE INDEX ix_refund_jobs_batch ON refund_jobs (batch_id, batch_status, closed_at);
 -- A payment's refunds, and among them those that the rules read row by row.
-CREATE INDEX ix_refund_jobs_payment ON refund_jobs (scope, payment_id, summed);
+CREATE INDEX ix_refund_jobs_payment ON refund_jobs (caller, payment_id, summed);
 -- A caller's own lists.
-CREATE INDEX ix_refund_jobs_scope_state ON refund_jobs (scope, state, created_at);
-CREATE INDEX ix_refund_jobs_scope ON refund_jobs (scope, created_at);
+CREATE INDEX ix_refund_jobs_caller_state ON refund_jobs (caller, state, created_at);
+CREATE INDEX ix_refund_jobs_caller ON refund_jobs (caller, created_at);
 -- Operators' lists and searches. Whoever searches by the provider's id may not know the account.
 CREATE INDEX ix_refund_jobs_created ON refund_jobs (created_at);
 CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, created_at);
 CREATE INDEX ix_refund_jobs_waiting ON refund_jobs (waits_for, provider, waiting_since, id);
-CREATE INDEX ix_refund_jobs_find_by_provider_id ON refund_jobs (provider_refund_id, scope);
+CREATE INDEX ix_refund_jobs_find_by_provider_id ON refund_jobs (provider_refund_id, caller);
 CREATE INDEX ix_refund_jobs_amount ON refund_jobs (amount_minor, created_at);
 CREATE INDEX ix_refund_jobs_content ON refund_jobs (content_since);
 
@@ -205,7 +205,7 @@ CREATE INDEX ix_refund_transitions_job ON refund_transitions (job_id, id);
 -- One payment of one caller, and its balance. It can still refund captured - reserved - refunded - outside.
 -- Every transaction that can move or stop its money locks this row first (LockedPayment).
 CREATE TABLE payments (
-    scope               VARCHAR(64)  NOT NULL,
+    caller              VARCHAR(64)  NOT NULL,
     payment_id          VARCHAR(128) NOT NULL,
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
@@ -232,7 +232,7 @@ CREATE TABLE payments (
     -- True if only the caller's own, trouble-free refunds took money, so that most need not be loaded (PaymentBooks.isPlain).
     plain               BOOLEAN      NOT NULL DEFAULT TRUE,
     created_at          DATETIME(6)  NOT NULL,
-    CONSTRAINT pk_payments PRIMARY KEY (scope, payment_id),
+    CONSTRAINT pk_payments PRIMARY KEY (caller, payment_id),
     -- Otherwise any caller who knows a payment's id at the provider could register and refund it again.
     CONSTRAINT uk_payments_one_owner UNIQUE (provider, provider_account, provider_payment_id),
     CONSTRAINT ck_payments_captured CHECK (captured_minor > 0),
@@ -268,7 +268,7 @@ CREATE TABLE outflows (
     reference           VARCHAR(330) NOT NULL,
 
     -- Its payment; null until that is known and registered. The two provider ids are those by which a report named the payment.
-    scope               VARCHAR(64)  NULL,
+    caller              VARCHAR(64)  NULL,
     payment_id          VARCHAR(128) NULL,
     provider_payment_id VARCHAR(255) NULL,
     other_payment_id    VARCHAR(255) NULL,
@@ -311,11 +311,11 @@ CREATE TABLE outflows (
     CONSTRAINT ck_outflows_refund_has_its_payment CHECK (job_id IS NULL OR payment_id IS NOT NULL)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_outflows_payment ON outflows (scope, payment_id, job_id);
+CREATE INDEX ix_outflows_payment ON outflows (caller, payment_id, job_id);
 CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
 CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_look_up_at);
 -- Finds the outflows that were reported before their payment was registered, and by amount those that name no payment.
-CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, scope, amount_minor);
+CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, caller, amount_minor);
 -- Finds an account's newest refund from outside, which ends its only-refunder declaration.
 CREATE INDEX ix_outflows_outside ON outflows (state, kind, provider, provider_account, assigned, job_id, confirmed_at);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
@@ -324,7 +324,7 @@ CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
 -- A refund in review is not repeated here. digest covers the facts, so an accepted case opens anew when they change.
 CREATE TABLE cases (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
-    scope        VARCHAR(64)  NOT NULL,
+    caller       VARCHAR(64)  NOT NULL,
     payment_id   VARCHAR(128) NOT NULL,
     job_id       BIGINT       NULL,
     outflow_id   BIGINT       NULL,
@@ -334,7 +334,7 @@ CREATE TABLE cases (
     opened_at    DATETIME(6)  NOT NULL,
     accepted     BOOLEAN      NOT NULL DEFAULT FALSE,
     CONSTRAINT pk_cases PRIMARY KEY (id),
-    CONSTRAINT uk_cases_once UNIQUE (scope, payment_id, digest)
+    CONSTRAINT uk_cases_once UNIQUE (caller, payment_id, digest)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_cases_open ON cases (accepted, reason, opened_at, job_id);
@@ -343,7 +343,7 @@ CREATE INDEX ix_cases_open ON cases (accepted, reason, opened_at, job_id);
 -- already_paid, with other_job_id if the outflow pays a refund of the same debt, and false for both_owed. Append-only.
 CREATE TABLE suspect_answers (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
-    scope        VARCHAR(64)  NOT NULL,
+    caller       VARCHAR(64)  NOT NULL,
     payment_id   VARCHAR(128) NOT NULL,
     job_id       BIGINT       NOT NULL,
     outflow_id   BIGINT       NULL,
@@ -353,7 +353,7 @@ CREATE TABLE suspect_answers (
     CONSTRAINT pk_suspect_answers PRIMARY KEY (id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_suspect_answers_payment ON suspect_answers (scope, payment_id);
+CREATE INDEX ix_suspect_answers_payment ON suspect_answers (caller, payment_id);
 
 -- What providers reported of disputes: the newest report of each status, in whatever order they came.
 -- The amount is null if the report had none; reported_at is by the provider's clock for an event, and by ours for a read.
@@ -384,7 +384,7 @@ CREATE INDEX ix_dispute_reports_dispute ON dispute_reports (dispute_id);
 -- One uploaded file of refunds (docs/explanation/batches.md). Every change of a batch or of its lines locks this row first.
 CREATE TABLE batches (
     id              BIGINT       NOT NULL AUTO_INCREMENT,
-    scope           VARCHAR(64)  NOT NULL,
+    caller          VARCHAR(64)  NOT NULL,
     name            VARCHAR(200) NOT NULL,
     -- The operator who uploaded it; null if its caller did.
     uploaded_by     VARCHAR(128) NULL,
@@ -431,7 +431,7 @@ CREATE TABLE batches (
     ended_at        DATETIME(6)  NULL,
     content_since   DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_batches PRIMARY KEY (id),
-    CONSTRAINT uk_batches_content UNIQUE (scope, sha256),
+    CONSTRAINT uk_batches_content UNIQUE (caller, sha256),
     CONSTRAINT ck_batches_state CHECK (state IN
         ('uploading', 'checking', 'checked', 'running', 'paused', 'finished', 'cancelled')),
     CONSTRAINT ck_batches_pause CHECK ((state = 'paused') = (pause IS NOT NULL)),
@@ -440,7 +440,7 @@ CREATE TABLE batches (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_batches_open ON batches (ended_at, state);
-CREATE INDEX ix_batches_scope ON batches (scope, id);
+CREATE INDEX ix_batches_caller ON batches (caller, id);
 CREATE INDEX ix_batches_content ON batches (content_since);
 
 -- A line as it was uploaded. line counts from 1 without gaps; file_line is the number that a spreadsheet shows.
@@ -524,7 +524,7 @@ CREATE TABLE provider_observations (
     -- The number by which the customer's bank finds the refund, such as an ARN.
     bank_reference      VARCHAR(255) NULL,
     -- True for a proof. False for a hint, which only causes a look-up.
-    verified            BOOLEAN      NOT NULL,
+    is_proof            BOOLEAN      NOT NULL,
     payload             MEDIUMTEXT   NOT NULL,
     received_at         DATETIME(6)  NOT NULL,
     content_since       DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
@@ -576,8 +576,8 @@ CREATE TABLE settlement_files (
     period_until     DATETIME(6)  NULL,
     ignored_warning  VARCHAR(300) NULL,
     skipped_rows     VARCHAR(300) NULL,
-    brought_by       VARCHAR(128) NOT NULL,
-    brought_at       DATETIME(6)  NOT NULL,
+    uploaded_by      VARCHAR(128) NOT NULL,
+    uploaded_at      DATETIME(6)  NOT NULL,
     lines_done       BIGINT       NOT NULL DEFAULT 0,
     progress_at      DATETIME(6)  NOT NULL,
     stored_at        DATETIME(6)  NULL,
@@ -634,7 +634,7 @@ CREATE INDEX ix_settlement_explanations_content ON settlement_explanations (cont
 CREATE TABLE review_resolutions (
     id                 BIGINT        NOT NULL AUTO_INCREMENT,
     -- The payment, or else the provider whose webhook gap it accepts.
-    scope              VARCHAR(64)   NULL,
+    caller             VARCHAR(64)   NULL,
     payment_id         VARCHAR(128)  NULL,
     provider           VARCHAR(32)   NULL,
     -- The refund and its attempt at the time; null for a decision about the payment.
@@ -670,14 +670,14 @@ CREATE TABLE review_resolutions (
     newest_id_shown_to_approver BIGINT        NULL,
     content_since      DATETIME(6)   NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_review_resolutions PRIMARY KEY (id),
-    CONSTRAINT ck_review_resolutions_subject CHECK ((provider IS NULL) = (scope IS NOT NULL AND payment_id IS NOT NULL)),
+    CONSTRAINT ck_review_resolutions_subject CHECK ((provider IS NULL) = (caller IS NOT NULL AND payment_id IS NOT NULL)),
     CONSTRAINT ck_review_resolutions_status CHECK (status IN ('waiting', 'requested', 'applied', 'rejected', 'outdated')),
     CONSTRAINT ck_review_resolutions_four_eyes CHECK (approved_by IS NULL OR approved_by <> proposed_by),
     CONSTRAINT ck_review_resolutions_moved CHECK (moved_minor IS NULL OR moved_minor > 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_review_resolutions_job ON review_resolutions (job_id, id);
-CREATE INDEX ix_review_resolutions_payment ON review_resolutions (scope, payment_id, job_id);
+CREATE INDEX ix_review_resolutions_payment ON review_resolutions (caller, payment_id, job_id);
 CREATE INDEX ix_review_resolutions_status ON review_resolutions (status);
 CREATE INDEX ix_review_resolutions_content ON review_resolutions (content_since);
 
@@ -690,12 +690,12 @@ CREATE TABLE dismissed_orphans (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- The audit log: every command of an operator, written in the command's own transaction. An action about a refund has
--- scope and operation_key, and one about a payment has scope and payment_id. Append-only.
+-- caller and operation_key, and one about a payment has caller and payment_id. Append-only.
 CREATE TABLE operator_actions (
     id            BIGINT        NOT NULL AUTO_INCREMENT,
     operator      VARCHAR(128)  NOT NULL,
     action        VARCHAR(32)   NOT NULL,
-    scope         VARCHAR(64)   NULL,
+    caller        VARCHAR(64)   NULL,
     operation_key VARCHAR(128)  NULL,
     payment_id    VARCHAR(128)  NULL,
     amount_minor  BIGINT        NULL,
@@ -761,7 +761,7 @@ CREATE TABLE provider_controls (
     provider         VARCHAR(32)   NOT NULL,
     sends_paused     BOOLEAN       NOT NULL DEFAULT FALSE,
     pause_reason     VARCHAR(500)  NULL,
-    calls_per_second DECIMAL(10,3) NULL,
+    requests_per_second DECIMAL(10,3) NULL,
     changed_by       VARCHAR(128)  NOT NULL,
     changed_at       DATETIME(6)   NOT NULL,
     -- When an operator last said that the merchant's balance there is topped up, and who; null if nobody has.
@@ -770,7 +770,7 @@ CREATE TABLE provider_controls (
     -- Until when the provider refuses all our calls because we called too often; null if it never did.
     locked_until     DATETIME(6)   NULL,
     CONSTRAINT pk_provider_controls PRIMARY KEY (provider),
-    CONSTRAINT ck_provider_controls_rate CHECK (calls_per_second IS NULL OR calls_per_second >= 0)
+    CONSTRAINT ck_provider_controls_rate CHECK (requests_per_second IS NULL OR requests_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- The rate limit that all instances share, as a token bucket. At 25 requests a second, each request moves permits_used_until on by
@@ -791,7 +791,7 @@ CREATE TABLE outbox_events (
     id             BIGINT       NOT NULL AUTO_INCREMENT,
     event_id       CHAR(36)     NOT NULL,
     -- The caller to which the event is delivered.
-    scope          VARCHAR(64)  NOT NULL,
+    caller         VARCHAR(64)  NOT NULL,
     -- The refund; for an event about an outflow, the negative of that row's id; 0 for an event about a batch.
     job_id         BIGINT       NOT NULL,
     type           VARCHAR(64)  NOT NULL,
@@ -813,29 +813,29 @@ CREATE TABLE outbox_events (
 
 CREATE INDEX ix_outbox_events_job ON outbox_events (job_id, id);
 -- A relay's next page, the lists of waiting and dead events, and the oldest for deletion.
-CREATE INDEX ix_outbox_events_callers_due ON outbox_events (scope, next_try_at, id);
+CREATE INDEX ix_outbox_events_callers_due ON outbox_events (caller, next_try_at, id);
 CREATE INDEX ix_outbox_events_due ON outbox_events (next_try_at, id);
 CREATE INDEX ix_outbox_events_dead ON outbox_events (dead_at, id);
 CREATE INDEX ix_outbox_events_oldest ON outbox_events (created_at);
 
 -- The nonces of signed requests, so that a recorded request cannot be replayed.
 CREATE TABLE request_nonces (
-    client  VARCHAR(64)  NOT NULL,
+    caller  VARCHAR(64)  NOT NULL,
     path    VARCHAR(512) NOT NULL,
     nonce   VARCHAR(64)  NOT NULL,
     seen_at DATETIME(6)  NOT NULL,
-    CONSTRAINT pk_request_nonces PRIMARY KEY (client, path, nonce)
+    CONSTRAINT pk_request_nonces PRIMARY KEY (caller, path, nonce)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_request_nonces_oldest ON request_nonces (seen_at);
 
 -- The sum of the refunds accepted in one day from a caller that has daily limits. utc_day is the midnight at which the day begins.
 CREATE TABLE daily_totals (
-    scope          VARCHAR(64) NOT NULL,
+    caller         VARCHAR(64) NOT NULL,
     currency       CHAR(3)     NOT NULL,
     utc_day        DATETIME(6) NOT NULL,
     accepted_minor BIGINT      NOT NULL,
-    CONSTRAINT pk_daily_totals PRIMARY KEY (scope, currency, utc_day)
+    CONSTRAINT pk_daily_totals PRIMARY KEY (caller, currency, utc_day)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 
@@ -862,8 +862,8 @@ CREATE TABLE database_identity (
     unadopted       BOOLEAN      NOT NULL DEFAULT FALSE,
     -- A period without heartbeats. Set only while that gap is the sole reason for unadopted: an operator may then confirm
     -- that the database was not restored, instead of adopting it.
-    silent_since    DATETIME(6)  NULL,
-    silent_until    DATETIME(6)  NULL,
+    heartbeat_gap_from DATETIME(6)  NULL,
+    heartbeat_gap_until DATETIME(6)  NULL,
     -- The newest heartbeats.checked_at before that gap. It becomes lost_from if the database is adopted.
     checked_until   DATETIME(6)  NULL,
     -- No lost send began before lost_from (null if no heartbeat has survived), or after lost_until.

@@ -4,14 +4,14 @@
 -- numbers and COMMENT clauses.
 
 CREATE TABLE wallets (
-    scope         VARCHAR(64)  NOT NULL,
+    caller        VARCHAR(64)  NOT NULL,
     account_id    VARCHAR(128) NOT NULL,
     currency      CHAR(3)      NOT NULL,
     -- The opening balance. `ledger verify` recomputes the balance from it and the entries.
     opening_minor BIGINT       NOT NULL,
     balance_minor BIGINT       NOT NULL,
     created_at    DATETIME(6)  NOT NULL DEFAULT (UTC_TIMESTAMP(6)),
-    PRIMARY KEY (scope, account_id),
+    PRIMARY KEY (caller, account_id),
     CONSTRAINT ck_wallets_not_overdrawn CHECK (balance_minor >= 0),
     CONSTRAINT ck_wallets_opening_in_range CHECK (opening_minor >= 0 AND opening_minor <= 1000000000000000)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -19,7 +19,7 @@ CREATE TABLE wallets (
 -- One row for each debit, refund and settlement (an entry). Rows are never deleted. There is no foreign key to the wallet
 -- or from a refund to its debit, because it would break the lock order: first the entry, then its debit, then the wallet.
 CREATE TABLE wallet_tx (
-    scope          VARCHAR(64)   NOT NULL,
+    caller         VARCHAR(64)   NOT NULL,
     tx_id          VARCHAR(128)  NOT NULL,
     op             VARCHAR(16)   NOT NULL,
     account_id     VARCHAR(128)  NOT NULL,
@@ -40,7 +40,7 @@ CREATE TABLE wallet_tx (
     settled_at     DATETIME(6)   NULL,
     created_at     DATETIME(6)   NOT NULL DEFAULT (UTC_TIMESTAMP(6)),
     -- This key makes a request book once: the first insert executes it, and every later one reads the stored result.
-    PRIMARY KEY (scope, tx_id),
+    PRIMARY KEY (caller, tx_id),
     CONSTRAINT ck_wallet_tx_op_known CHECK (op IN ('DEBIT', 'REFUND', 'SETTLEMENT')),
     -- These checks repeat what StateTable and Rules imply, so that a bug there causes an error and not a wrong row.
     CONSTRAINT ck_wallet_tx_status_of_its_op CHECK (
@@ -69,18 +69,18 @@ CREATE TABLE wallet_tx (
             AND (refunded_minor = 0 OR (op = 'REFUND' AND refunded_minor = amount_minor))))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_wallet_tx_refunds_of_a_debit ON wallet_tx (scope, ref_tx, tx_id);
+CREATE INDEX ix_wallet_tx_refunds_of_a_debit ON wallet_tx (caller, ref_tx, tx_id);
 -- For the recomputation of one wallet's balance.
-CREATE INDEX ix_wallet_tx_entries_of_a_wallet ON wallet_tx (scope, account_id);
+CREATE INDEX ix_wallet_tx_entries_of_a_wallet ON wallet_tx (caller, account_id);
 
 -- The nonces of accepted signatures, so that a recorded request cannot be replayed. The same nonce on another path is
 -- another request. A row is deleted once its signature is too old to be accepted.
 CREATE TABLE request_nonces (
-    client  VARCHAR(64)  NOT NULL,
+    caller  VARCHAR(64)  NOT NULL,
     path    VARCHAR(512) NOT NULL,
     nonce   VARCHAR(64)  NOT NULL,
     seen_at DATETIME(6)  NOT NULL DEFAULT (UTC_TIMESTAMP(6)),
-    PRIMARY KEY (client, path, nonce)
+    PRIMARY KEY (caller, path, nonce)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- For deleting the oldest rows without a table scan.
@@ -90,7 +90,7 @@ CREATE INDEX ix_request_nonces_oldest ON request_nonces (seen_at);
 CREATE TABLE webhook_events (
     -- The header webhook-id. It is the same in every try, so that a receiver can drop duplicates.
     id           CHAR(36)      NOT NULL,
-    scope        VARCHAR(64)   NOT NULL,
+    caller       VARCHAR(64)   NOT NULL,
     type         VARCHAR(32)   NOT NULL,
     -- JSON as it is sent; no personal data.
     data         VARCHAR(1000) NOT NULL,
@@ -107,6 +107,6 @@ CREATE TABLE webhook_events (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- For one caller's due events, without reading another caller's backlog.
-CREATE INDEX ix_webhook_events_due ON webhook_events (scope, next_try_at);
+CREATE INDEX ix_webhook_events_due ON webhook_events (caller, next_try_at);
 -- For deleting the oldest rows without a table scan.
 CREATE INDEX ix_webhook_events_oldest ON webhook_events (created_at);

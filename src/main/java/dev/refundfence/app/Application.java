@@ -19,9 +19,9 @@ public class Application {
     public static void main(String[] args) {
         SpringApplication application = new SpringApplication(Application.class);
         application.addInitializers(context -> {
-            List<String> faults = SettingsCheck.validate(Binder.get(context.getEnvironment()));
-            if (!faults.isEmpty()) {
-                throw StartRefusedException.wrongConfiguration(faults);
+            List<String> errors = SettingsCheck.validate(Binder.get(context.getEnvironment()));
+            if (!errors.isEmpty()) {
+                throw StartRefusedException.wrongConfiguration(errors);
             }
         });
         application.run(args);

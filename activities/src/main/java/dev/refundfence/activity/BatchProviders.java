@@ -2,7 +2,7 @@ package dev.refundfence.activity;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.store.batch.ProviderAccess;
 import dev.refundfence.store.intake.RegisterAnswer;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record BatchProviders(Registrations registrations, Providers providers, ProviderControls controls)
         implements ProviderAccess {
     @Override
-    public RegisterAnswer previewRegistration(PaymentRequest request, KnownPayments known) {
+    public RegisterAnswer previewRegistration(ValidPaymentRequest request, KnownPayments known) {
         return registrations.preview(request, known);
     }
 
@@ -36,9 +36,9 @@ public record BatchProviders(Registrations registrations, Providers providers, P
     @Override
     public double secondsPerRefund(String provider) {
         ProviderGateway gateway = providers.find(provider);
-        Double callsPerSecond = providers.callsPerSecond(controls.get(provider));
-        return gateway == null || callsPerSecond == null || callsPerSecond == 0
+        Double requestsPerSecond = providers.requestsPerSecond(controls.get(provider));
+        return gateway == null || requestsPerSecond == null || requestsPerSecond == 0
                 ? 0
-                : SendRules.expectedRequests(gateway.contract(), false, Duration.ZERO) / callsPerSecond;
+                : SendRules.expectedRequests(gateway.contract(), false, Duration.ZERO) / requestsPerSecond;
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.activity;
 
 import static dev.refundfence.provider.ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -49,10 +49,10 @@ public final class OutflowCalls {
     }
 
     /** Reads the payment, unless that is no longer due. Returns and throws as {@link #lookUp(String, long)}. */
-    public Duration readPayment(String provider, String scope, String paymentId) {
+    public Duration readPayment(String provider, String caller, String paymentId) {
         ProviderContract contract = providers.get(provider).contract();
         PaymentReads reads = lookUps.paymentReads();
-        PaymentReads.Claim claim = reads.claim(scope, paymentId, contract).orElse(null);
+        PaymentReads.Claim claim = reads.claim(caller, paymentId, contract).orElse(null);
         if (claim == null) {
             return Duration.ZERO;
         }
@@ -155,7 +155,7 @@ public final class OutflowCalls {
         List<LookupWay> ways = gateway.contract().lookup().ways();
         String id = claim.outflow().reference();
         Payment payment = claim.payment();
-        CallOrder order = claim.order();
+        SendRequest send = claim.send();
         if (ways.contains(LookupWay.PROVIDER_ID)) {
             return payment == null
                     ? gateway.find(id)
@@ -164,15 +164,15 @@ public final class OutflowCalls {
         if (ways.contains(LookupWay.LIST_BY_PAYMENT) && payment != null) {
             return RefundListSearch.listUntil(gateway, payment.query(0, null, null), id);
         }
-        if (!ways.contains(LookupWay.MERCHANT_REFERENCE) || order == null) {
+        if (!ways.contains(LookupWay.MERCHANT_REFERENCE) || send == null) {
             return new ProviderResult(LOOKUP_UNSUPPORTED, null);
         }
-        ProviderResult ours = gateway.lookUp(order, LookupWay.MERCHANT_REFERENCE);
-        ReportedRefund reported = ReportedRefund.of(ours.outcome(), order.amount());
+        ProviderResult ours = gateway.lookUp(send, LookupWay.MERCHANT_REFERENCE);
+        ReportedRefund reported = ReportedRefund.of(ours.outcome(), send.amount());
         if (reported == null || ours.reply() == null) {
             return ours;
         }
-        var about = new ProviderEvent.RefundRef(order.providerKey().value(), reported.providerRefundId());
+        var about = new ProviderEvent.RefundRef(send.providerKey().value(), reported.providerRefundId());
         return new ProviderResult(
                 ours.outcome(),
                 ours.reply(),

@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -69,11 +69,11 @@ public final class ProviderCall {
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
-        BeginAnswer answer = calls.begin(fence, kind, PaymentRead.NOT_READ, 0, order -> requestBody(order, PaymentRead.NOT_READ));
+        BeginAnswer answer = calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> requestBody(send, PaymentRead.NOT_READ));
         if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
             PaymentRead read = readPayment(query);
             started = nanoClock.getAsLong();
-            answer = calls.begin(fence, kind, read, readVersion, order -> requestBody(order, read));
+            answer = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
         }
         return switch (answer) {
             case BeginAnswer.Superseded superseded -> null;
@@ -81,10 +81,10 @@ public final class ProviderCall {
             case BeginAnswer.ReadFirst again ->
                 throw new IllegalStateException("begin-call was given the read that it asks for");
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
-            case Begun(CallOrder order, SendContext sending) -> {
-                ProviderResult result = callProvider(fence, order, kind == NextAction.SEND ? sending : null, started);
+            case Begun(SendRequest send, SendContext sending) -> {
+                ProviderResult result = callProvider(fence, send, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
-                unstored.put(fence, () -> store(order, fence, kind, result));
+                unstored.put(fence, () -> store(send, fence, kind, result));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-call-result").start(() -> retryUntilStored(fence));
                 }
@@ -115,22 +115,22 @@ public final class ProviderCall {
         return read;
     }
 
-    private @Nullable String requestBody(CallOrder order, PaymentRead read) {
-        ProviderGateway gateway = providers.get(order.provider());
-        String stored = order.sentRequest();
+    private @Nullable String requestBody(SendRequest send, PaymentRead read) {
+        ProviderGateway gateway = providers.get(send.provider());
+        String stored = send.sentRequest();
         if (stored == null) {
-            return gateway.render(order, read);
+            return gateway.render(send, read);
         }
-        if (gateway.isRequestFor(order, stored)) {
+        if (gateway.isRequestFor(send, stored)) {
             return stored;
         }
-        LOG.error("request_altered: sent_request does not match refund {}; nothing is sent", order.key());
+        LOG.error("request_altered: sent_request does not match refund {}; nothing is sent", send.key());
         return null;
     }
 
     /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: the clock before begin-call. */
-    private ProviderResult callProvider(Fence fence, CallOrder order, @Nullable SendContext sending, long started) {
-        ProviderGateway gateway = providers.get(order.provider());
+    private ProviderResult callProvider(Fence fence, SendRequest send, @Nullable SendContext sending, long started) {
+        ProviderGateway gateway = providers.get(send.provider());
         PausePoint.CALL_BEGUN.reach();
         // If this worker has stalled since begin-call, another may have taken the refund over, so do not call. A stall
         // just after this check cannot be detected.
@@ -139,18 +139,18 @@ public final class ProviderCall {
                     new NotSent(StopReason.STALLED, "the worker stalled after begin-call", null), null);
         }
         PausePoint.BEFORE_REQUEST.reach();
-        ProviderResult result = sending == null ? lookUp(gateway, fence, order) : gateway.send(order, sending);
+        ProviderResult result = sending == null ? lookUp(gateway, fence, send) : gateway.send(send, sending);
         PausePoint.REPLY_RECEIVED.reach();
         return result;
     }
 
     // Uses the provider's most reliable kind of look-up. If none applies, the next step decides on stored evidence.
-    private ProviderResult lookUp(ProviderGateway gateway, Fence fence, CallOrder order) {
+    private ProviderResult lookUp(ProviderGateway gateway, Fence fence, SendRequest send) {
         return gateway.contract()
                 .lookup()
-                .bestWay(order.providerRefundId() != null)
+                .bestWay(send.providerRefundId() != null)
                 .map(way ->
-                        way == ProviderContract.LookupWay.DIFFERENCE ? lookUpByDifference(fence) : gateway.lookUp(order, way))
+                        way == ProviderContract.LookupWay.DIFFERENCE ? lookUpByDifference(fence) : gateway.lookUp(send, way))
                 .orElseGet(() -> new ProviderResult(Unknown.LOOKUP_UNSUPPORTED, null));
     }
 
@@ -178,9 +178,9 @@ public final class ProviderCall {
         };
     }
 
-    private void store(CallOrder order, Fence fence, NextAction kind, ProviderResult received) {
-        var result = new CallResult(order.key(), fence, kind, received.outcome(), received.reply());
-        String provider = order.provider();
+    private void store(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
+        var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
+        String provider = send.provider();
         // Store the listed refunds first. A stored not-found allows a resend, which must already see those refunds.
         inbox.storeListed(
                 provider,
@@ -188,7 +188,7 @@ public final class ProviderCall {
                 providers.get(provider).contract(),
                 received.reports());
         if (calls.store(result) == FencedCalls.StoreOutcome.REFUND_LOST) {
-            calls.storeOrphan(order, result);
+            calls.storeOrphan(send, result);
         }
         pauseIfRefused(provider, result.outcome());
         Duration lockOut = received.lockOut();

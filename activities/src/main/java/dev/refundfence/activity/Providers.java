@@ -30,12 +30,12 @@ public final class Providers {
     }
 
     /** The rate limit in requests a second: the operator's value, else the configured one. Null if there is neither. */
-    public @Nullable Double callsPerSecond(ProviderControl control) {
+    public @Nullable Double requestsPerSecond(ProviderControl control) {
         ProviderGateway gateway = find(control.provider());
-        if (control.callsPerSecond() != null || gateway == null) {
-            return control.callsPerSecond();
+        if (control.requestsPerSecond() != null || gateway == null) {
+            return control.requestsPerSecond();
         }
-        return gateway.contract().httpLimits().callsPerSecond();
+        return gateway.contract().httpLimits().requestsPerSecond();
     }
 
     /** How long a claim at that provider keeps other workers away: its longest call, and at least {@code shortest}. */

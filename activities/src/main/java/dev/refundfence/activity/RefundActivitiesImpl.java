@@ -17,7 +17,7 @@ import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedWrites;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.workflow.contract.RefundActivities;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
@@ -26,7 +26,7 @@ import org.slf4j.MDC;
 
 /** Delegates each step of a refund to the class that implements it. Thread-safe. */
 public record RefundActivitiesImpl(
-            OrderSteps orders,
+            CallerSteps callerSteps,
             Claims claims,
             Admissions admissions,
             PermitBalances balances,
@@ -35,13 +35,13 @@ public record RefundActivitiesImpl(
         implements RefundActivities {
 
     @Override
-    public AcceptAnswer accept(RefundOrder order) {
-        return StepRunner.run("accept", () -> orders.accept(order));
+    public AcceptAnswer accept(RefundRequest request) {
+        return StepRunner.run("accept", () -> callerSteps.accept(request));
     }
 
     @Override
-    public CancelAnswer cancel(RefundOrder stored) {
-        return StepRunner.run("cancel", () -> orders.cancel(stored));
+    public CancelAnswer cancel(RefundRequest stored) {
+        return StepRunner.run("cancel", () -> callerSteps.cancel(stored));
     }
 
     @Override

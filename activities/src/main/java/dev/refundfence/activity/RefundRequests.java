@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.intake.RegisterAnswer;
@@ -21,11 +21,11 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
     }
 
     /**
-     * Like {@link RefundIntake#accept(RefundRequest, String)}, but first registers the payment if the request carries
+     * Like {@link RefundIntake#accept(ValidRefundRequest, String)}, but first registers the payment if the request carries
      * one. That payment stays registered even if the refund is refused. If it is already stored under another id, the
      * refund gets that id: see {@link Registrations#findOrRegister}.
      */
-    public AcceptAnswer accept(RefundRequest request, @Nullable String operator) {
+    public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
         if (request.payment() == null) {
             return acceptRegistered(request, operator);
         }
@@ -37,12 +37,12 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         };
     }
 
-    private static RefundRequest withStoredPaymentId(StoredPayment stored, RefundRequest request) {
-        return new RefundRequest(
+    private static ValidRefundRequest withStoredPaymentId(StoredPayment stored, ValidRefundRequest request) {
+        return new ValidRefundRequest(
                 request.key(), stored.payment().paymentId(), request.amount(), request.extras(), request.payment());
     }
 
-    private AcceptAnswer acceptRegistered(RefundRequest request, @Nullable String operator) {
+    private AcceptAnswer acceptRegistered(ValidRefundRequest request, @Nullable String operator) {
         AcceptAnswer.Accepted accepted = operator == null ? intake.tryToAccept(request, sql -> {}) : null;
         if (accepted != null) {
             return accepted;
@@ -50,7 +50,7 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         // Example: 40.00 are registered, and the shop captures 60.00 more and asks for those.
         // A refusal would be stored under the key for good, so first ask the provider what it has captured.
         StoredPayment stored =
-                payments.find(request.key().scope(), request.paymentId()).orElse(null);
+                payments.find(request.key().caller(), request.paymentId()).orElse(null);
         if (stored != null
                 && request.amount().minor() > stored.refundableMinor()
                 && registrations.mayHaveFurtherCapture(stored.payment())

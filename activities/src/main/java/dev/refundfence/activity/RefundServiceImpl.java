@@ -2,13 +2,13 @@ package dev.refundfence.activity;
 
 import dev.refundfence.workflow.ClientResults;
 import dev.refundfence.workflow.contract.AwaitWorkflow;
-import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundService;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.nexusrpc.OperationException;
 import io.nexusrpc.handler.HandlerException;
 import io.nexusrpc.handler.OperationCancelDetails;
@@ -27,36 +27,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * Implements {@link RefundService}. Like the HTTP API, it answers without waiting for the refund to be sent. Its
  * callers are outside our Temporal namespace, so every request needs a signature, even with
- * {@code refunds.allow-unsigned-orders}. Temporal repeats an operation that throws. Thread-safe.
+ * {@code refunds.allow-unsigned-requests}. Temporal repeats an operation that throws. Thread-safe.
  */
 @ServiceImpl(service = RefundService.class)
-public record RefundServiceImpl(OrderSteps orders, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+public record RefundServiceImpl(CallerSteps callerSteps, PaymentActivityImpl payments, StatusActivityImpl statuses) {
 
     @OperationImpl
-    public OperationHandler<PaymentOrder, RegisterResult> register() {
-        return sync(PaymentOrder::signature, payments::store);
+    public OperationHandler<PaymentRequest, RegisterResult> register() {
+        return sync(PaymentRequest::signature, payments::store);
     }
 
     @OperationImpl
-    public OperationHandler<RefundOrder, AcceptResult> request() {
-        return sync(RefundOrder::signature, order -> ClientResults.toClient(orders.acceptIfSigned(order)));
+    public OperationHandler<RefundRequest, AcceptResult> request() {
+        return sync(RefundRequest::signature, request -> ClientResults.toClient(callerSteps.acceptIfSigned(request)));
     }
 
     @OperationImpl
-    public OperationHandler<StatusOrder, String> status() {
-        return sync(StatusOrder::signature, statuses::readSummary);
+    public OperationHandler<StatusRequest, String> status() {
+        return sync(StatusRequest::signature, statuses::readSummary);
     }
 
     @OperationImpl
-    public OperationHandler<RefundOrder, CancelResult> cancel() {
-        return sync(RefundOrder::signature, order -> ClientResults.toClient(orders.cancel(order)));
+    public OperationHandler<RefundRequest, CancelResult> cancel() {
+        return sync(RefundRequest::signature, request -> ClientResults.toClient(callerSteps.cancel(request)));
     }
 
     @OperationImpl
-    public OperationHandler<StatusOrder, String> await() {
+    public OperationHandler<StatusRequest, String> await() {
         // Nexus keeps the request id when it retries, so a retry starts no second workflow.
-        OperationHandler<StatusOrder, String> workflow =
-                WorkflowRunOperation.fromWorkflowMethod((context, details, order) -> Nexus.getOperationContext()
+        OperationHandler<StatusRequest, String> workflow =
+                WorkflowRunOperation.fromWorkflowMethod((context, details, request) -> Nexus.getOperationContext()
                         .getWorkflowClient()
                         .newWorkflowStub(
                                 AwaitWorkflow.class,
@@ -66,10 +66,10 @@ public record RefundServiceImpl(OrderSteps orders, PaymentActivityImpl payments,
         return new OperationHandler<>() {
             @Override
             public OperationStartResult<String> start(
-                    OperationContext context, OperationStartDetails details, @Nullable StatusOrder order)
+                    OperationContext context, OperationStartDetails details, @Nullable StatusRequest request)
                     throws OperationException {
-                return statuses.isSigned(requireSignature(order, StatusOrder::signature))
-                        ? workflow.start(context, details, order)
+                return statuses.isSigned(requireSignature(request, StatusRequest::signature))
+                        ? workflow.start(context, details, request)
                         : OperationStartResult.sync(null);
             }
 
@@ -83,17 +83,17 @@ public record RefundServiceImpl(OrderSteps orders, PaymentActivityImpl payments,
 
     private static <T, R> OperationHandler<T, R> sync(
             Function<T, @Nullable String> signature, Function<T, @Nullable R> operation) {
-        return OperationHandler.sync((context, details, order) -> operation.apply(requireSignature(order, signature)));
+        return OperationHandler.sync((context, details, request) -> operation.apply(requireSignature(request, signature)));
     }
 
     /** A malformed request arrives as null. The operation itself verifies the signature. */
-    private static <T> T requireSignature(@Nullable T order, Function<T, @Nullable String> signature) {
-        if (order == null || signature.apply(order) == null) {
+    private static <T> T requireSignature(@Nullable T request, Function<T, @Nullable String> signature) {
+        if (request == null || signature.apply(request) == null) {
             throw new HandlerException(
                     HandlerException.ErrorType.BAD_REQUEST,
                     new IllegalArgumentException(
                             "the request must be a JSON object with the fields and types of RefundService, and a signature"));
         }
-        return order;
+        return request;
     }
 }

@@ -9,7 +9,7 @@ import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.PaymentReadException;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.sql.CommitUnknownException;
@@ -74,7 +74,7 @@ public final class Registrations {
     }
 
     /** Registers the payment under the request's id, or brings the stored one up to date. */
-    public RegisterAnswer register(PaymentRequest request) {
+    public RegisterAnswer register(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> register(request, false));
     }
 
@@ -84,11 +84,11 @@ public final class Registrations {
      * later asks for a refund of order-7 at pi_1, it gets that payment. The reverse works too. Only two different ids
      * that the caller has chosen itself are a conflict.
      */
-    public RegisterAnswer findOrRegister(PaymentRequest request) {
+    public RegisterAnswer findOrRegister(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> register(request, true));
     }
 
-    private RegisterAnswer register(PaymentRequest request, boolean underAnyId) {
+    private RegisterAnswer register(ValidPaymentRequest request, boolean underAnyId) {
         StoredPayment stored = findStored(payments, request, request.providerRef().providerPaymentId(), underAnyId);
         // A registration without an amount is never a mere repeat: it asks what the provider has captured by now.
         if (stored != null && (underAnyId || request.captured() != null) && addsNothing(request, stored.payment())) {
@@ -108,7 +108,7 @@ public final class Registrations {
 
     /** The payment with the ids under which it is or will be stored. {@code stored}: its row, if already found. */
     private Payment resolveIds(
-            KnownPayments known, PaymentRequest request, @Nullable StoredPayment stored, boolean underAnyId) {
+            KnownPayments known, ValidPaymentRequest request, @Nullable StoredPayment stored, boolean underAnyId) {
         Payment named = identify(request);
         String providersId = named.providerRef().providerPaymentId();
         if (stored == null && !providersId.equals(request.providerRef().providerPaymentId())) {
@@ -116,11 +116,11 @@ public final class Registrations {
         }
         String newId = underAnyId && !hasOwnId(request) ? providersId : request.paymentId();
         return new Payment(
-                request.scope(), stored == null ? newId : stored.payment().paymentId(), named.providerRef(), named.captured());
+                request.caller(), stored == null ? newId : stored.payment().paymentId(), named.providerRef(), named.captured());
     }
 
     /** A dry run of {@link #findOrRegister} against the {@code known} payments. Earlier refunds are not supported. */
-    RegisterAnswer preview(PaymentRequest request, KnownPayments known) {
+    RegisterAnswer preview(ValidPaymentRequest request, KnownPayments known) {
         return RegisterAnswer.catchingRefusal(() -> {
             StoredPayment stored = findStored(known, request, request.providerRef().providerPaymentId(), true);
             if (stored != null && addsNothing(request, stored.payment())) {
@@ -178,26 +178,26 @@ public final class Registrations {
 
     /** The caller's stored payment that the request refers to; null if it is new. */
     private @Nullable StoredPayment findStored(
-            KnownPayments known, PaymentRequest request, String providersId, boolean underAnyId) {
-        StoredPayment stored = known.find(request.scope(), request.paymentId()).orElse(null);
+            KnownPayments known, ValidPaymentRequest request, String providersId, boolean underAnyId) {
+        StoredPayment stored = known.find(request.caller(), request.paymentId()).orElse(null);
         ProviderGateway gateway = providers.find(request.providerRef().provider());
         if (stored != null || !underAnyId || gateway == null) {
             return stored;
         }
         return known.find(new Payment.ProviderRef(request.providerRef().provider(), gateway.account(), providersId))
-                .filter(owner -> owner.payment().scope().equals(request.scope()))
+                .filter(owner -> owner.payment().caller().equals(request.caller()))
                 .filter(owner ->
                         !hasOwnId(request) || owner.payment().paymentId().equals(providersId))
                 .orElse(null);
     }
 
-    private static boolean hasOwnId(PaymentRequest request) {
+    private static boolean hasOwnId(ValidPaymentRequest request) {
         return !request.paymentId().equals(request.providerRef().providerPaymentId());
     }
 
     // A request without an account matches the stored account, whatever is configured now.
-    private boolean addsNothing(PaymentRequest request, Payment stored) {
-        PaymentRequest.ProviderRef at = request.providerRef();
+    private boolean addsNothing(ValidPaymentRequest request, Payment stored) {
+        ValidPaymentRequest.ProviderRef at = request.providerRef();
         String account = Objects.requireNonNullElse(at.account(), stored.providerRef().account());
         return new Payment.ProviderRef(at.provider(), account, at.providerPaymentId()).equals(stored.providerRef())
                 && (request.captured() == null || covers(stored.captured(), request.captured()))
@@ -208,7 +208,7 @@ public final class Registrations {
         return captured.currency().equals(part.currency()) && captured.minor() >= part.minor();
     }
 
-    private static void requireCovered(PaymentRequest request, Payment shown) {
+    private static void requireCovered(ValidPaymentRequest request, Payment shown) {
         Money given = request.captured();
         if (given != null && !covers(shown.captured(), given)) {
             boolean isCurrency = !given.currency().equals(shown.captured().currency());
@@ -255,9 +255,9 @@ public final class Registrations {
      *
      * @param request without an amount or earlier refunds
      */
-    public RegisterAnswer lookUp(PaymentRequest request, String operator) {
+    public RegisterAnswer lookUp(ValidPaymentRequest request, String operator) {
         return RegisterAnswer.catchingRefusal(() -> {
-            PaymentRequest.ProviderRef at = request.providerRef();
+            ValidPaymentRequest.ProviderRef at = request.providerRef();
             // Keep the registered amount where a payment cannot be captured further. A higher amount at the provider is
             // then the caller's mistake, such as dollars for cents, and must go on stopping refunds.
             Payment shown = registeredAt(
@@ -267,15 +267,15 @@ public final class Registrations {
             Payment known = registeredAt(shown.providerRef()).orElse(null);
             String newId = hasOwnId(request) ? request.paymentId() : shown.providerRef().providerPaymentId();
             Payment payment = known == null
-                    ? new Payment(request.scope(), newId, shown.providerRef(), shown.captured())
+                    ? new Payment(request.caller(), newId, shown.providerRef(), shown.captured())
                     : withHigherCapture(known, shown.captured());
             PaymentIntake.requireNoConflict(payments, payment);
             PaymentReader.Fetched asked = read(payment, List.of());
             actions.record(new OperatorActions.Action(
                     operator,
                     known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,
-                    new OperatorActions.ActionTarget(payment.scope().value(), null, payment.paymentId(), payment.captured()),
-                    payment.scope() + ", " + at.provider() + " " + at.providerPaymentId(),
+                    new OperatorActions.ActionTarget(payment.caller().value(), null, payment.paymentId(), payment.captured()),
+                    payment.caller() + ", " + at.provider() + " " + at.providerPaymentId(),
                     null));
             RegisterAnswer answer = intake.register(payment);
             if (answer instanceof RegisterAnswer.Refused) {
@@ -289,7 +289,7 @@ public final class Registrations {
     private Optional<Payment> registeredAt(Payment.ProviderRef at) {
         return payments.find(at)
                 .map(StoredPayment::payment)
-                .filter(payment -> VisibleCallers.isVisible(payment.scope().value()));
+                .filter(payment -> VisibleCallers.isVisible(payment.caller().value()));
     }
 
     /**
@@ -297,7 +297,7 @@ public final class Registrations {
      */
     private static Payment withHigherCapture(Payment known, Money captured) {
         return covers(captured, known.captured())
-                ? new Payment(known.scope(), known.paymentId(), known.providerRef(), captured)
+                ? new Payment(known.caller(), known.paymentId(), known.providerRef(), captured)
                 : known;
     }
 
@@ -317,14 +317,14 @@ public final class Registrations {
 
     private RegisterAnswer withCurrentBalance(RegisterAnswer answer, Payment payment) {
         StoredPayment stored =
-                payments.find(payment.scope(), payment.paymentId()).orElseThrow();
+                payments.find(payment.caller(), payment.paymentId()).orElseThrow();
         return answer instanceof RegisterAnswer.AlreadyRegistered
                 ? new RegisterAnswer.AlreadyRegistered(stored)
                 : new RegisterAnswer.Registered(stored);
     }
 
     /** Replaces a registration that was wrong. See {@link PaymentIntake#correct}. The request's earlier refunds are not read. */
-    public RegisterAnswer correct(PaymentRequest request) {
+    public RegisterAnswer correct(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> {
             Payment corrected = identify(request);
             PaymentIntake.requireOwner(payments, corrected);
@@ -345,15 +345,15 @@ public final class Registrations {
     /** Raises the payment's amount to what its provider has captured by now. */
     RegisterAnswer refreshCapture(Payment stored) {
         Payment.ProviderRef at = stored.providerRef();
-        return register(new PaymentRequest(
-                stored.scope(),
+        return register(new ValidPaymentRequest(
+                stored.caller(),
                 stored.paymentId(),
-                new PaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId()),
+                new ValidPaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId()),
                 null));
     }
 
     /** The payment as it would be stored. Where its provider has been asked, its id and amount are the provider's. */
-    private Payment identify(PaymentRequest request) {
+    private Payment identify(ValidPaymentRequest request) {
         String name = request.providerRef().provider();
         ProviderGateway gateway = gateway(request.providerRef());
         String id = request.providerRef().providerPaymentId();
@@ -369,10 +369,10 @@ public final class Registrations {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         }
         requireRefundable(name, gateway, captured);
-        return new Payment(request.scope(), request.paymentId(), new Payment.ProviderRef(name, gateway.account(), id), captured);
+        return new Payment(request.caller(), request.paymentId(), new Payment.ProviderRef(name, gateway.account(), id), captured);
     }
 
-    private ProviderGateway gateway(PaymentRequest.ProviderRef at) {
+    private ProviderGateway gateway(ValidPaymentRequest.ProviderRef at) {
         ProviderGateway gateway = providers.find(at.provider());
         if (gateway == null) {
             throw new RefusedException(
@@ -438,14 +438,14 @@ public final class Registrations {
     /** Calls the provider within the share of its rate limit that such reads have, waiting a few seconds at most. */
     private <T> T withinReadQuota(String name, int requests, Supplier<T> call) {
         Semaphore slots = calls.computeIfAbsent(name, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
-        double callsPerSecond = Objects.requireNonNull(providers.callsPerSecond(controls.get(name)));
+        double requestsPerSecond = Objects.requireNonNull(providers.requestsPerSecond(controls.get(name)));
         try {
             if (controls.lockOutLeft(name).isPositive()
                     || !slots.tryAcquire(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw refusalWhileBusy(name);
             }
             try {
-                Thread.sleep(quota.reserve(name, callsPerSecond, requests, LONGEST_WAIT)
+                Thread.sleep(quota.reserve(name, requestsPerSecond, requests, LONGEST_WAIT)
                         .orElseThrow(() -> refusalWhileBusy(name)));
                 return call.get();
             } finally {

@@ -2,16 +2,16 @@ package dev.refundfence.activity;
 
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.workflow.contract.OrderSigner;
+import dev.refundfence.core.Caller;
+import dev.refundfence.workflow.contract.RequestSigner;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusActivity;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a caller that asks through Temporal where its refund stands. Thread-safe. */
-public record StatusActivityImpl(OrderVerifier verifier, RefundRenderer documents) implements StatusActivity {
+public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer documents) implements StatusActivity {
 
     /** Renders refunds as JSON. */
     public interface RefundRenderer {
@@ -21,47 +21,47 @@ public record StatusActivityImpl(OrderVerifier verifier, RefundRenderer document
         String toJson(RefundKey key, boolean withText);
     }
 
-    private record VerifiedRequest(RefundKey key, OrderSigner signer) {}
+    private record VerifiedRequest(RefundKey key, RequestSigner signer) {}
 
     @Override
-    public @Nullable String status(StatusOrder order) {
-        VerifiedRequest verified = verify(order);
+    public @Nullable String status(StatusRequest request) {
+        VerifiedRequest verified = verify(request);
         return verified == null
                 ? null
                 : StepRunner.run(
                         "status",
                         () -> verified.signer()
-                                .encrypt(documents.toJson(verified.key(), true), String.valueOf(order.signature())));
+                                .encrypt(documents.toJson(verified.key(), true), String.valueOf(request.signature())));
     }
 
     @Override
-    public @Nullable String summary(StatusOrder order) {
-        return StepRunner.run("summary", () -> Optional.ofNullable(readSummary(order)))
+    public @Nullable String summary(StatusRequest request) {
+        return StepRunner.run("summary", () -> Optional.ofNullable(readSummary(request)))
                 .orElse(null);
     }
 
     @Nullable
-    String readSummary(StatusOrder order) {
-        VerifiedRequest verified = verify(order);
+    String readSummary(StatusRequest request) {
+        VerifiedRequest verified = verify(request);
         return verified == null
                 ? null
-                : verified.signer().signAnswer(documents.toJson(verified.key(), false), String.valueOf(order.signature()));
+                : verified.signer().signAnswer(documents.toJson(verified.key(), false), String.valueOf(request.signature()));
     }
 
-    boolean isSigned(StatusOrder order) {
-        return verify(order) != null;
+    boolean isSigned(StatusRequest request) {
+        return verify(request) != null;
     }
 
     /** Null if the request is malformed, or its signature is wrong. */
-    private @Nullable VerifiedRequest verify(StatusOrder order) {
-        String scope = Objects.toString(order.scope(), "");
-        String operationKey = Objects.toString(order.operationKey(), "");
-        if (!Scope.isValid(scope) || !OperationKey.isValid(operationKey)) {
+    private @Nullable VerifiedRequest verify(StatusRequest request) {
+        String caller = Objects.toString(request.caller(), "");
+        String operationKey = Objects.toString(request.operationKey(), "");
+        if (!Caller.isValid(caller) || !OperationKey.isValid(operationKey)) {
             return null;
         }
-        RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
-        OrderSigner signer =
-                verifier.signerOf(key.scope(), String.valueOf(order.signature()), any -> any.signStatus(order));
+        RefundKey key = new RefundKey(new Caller(caller), new OperationKey(operationKey));
+        RequestSigner signer =
+                verifier.signerOf(key.caller(), String.valueOf(request.signature()), any -> any.signStatus(request));
         return signer == null ? null : new VerifiedRequest(key, signer);
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.StopReason;
@@ -12,7 +12,7 @@ import dev.refundfence.provider.StopReason;
 public sealed interface BeginAnswer {
 
     /** The call may be made now, with the data that was read from the refund's locked row. */
-    record Begun(CallOrder order, SendContext sending) implements BeginAnswer {}
+    record Begun(SendRequest send, SendContext sending) implements BeginAnswer {}
 
     /** No rule stops the send so far. Read the payment at its provider, and repeat begin-call with the answer. */
     record ReadFirst(PaymentQuery query, long readVersion) implements BeginAnswer {}

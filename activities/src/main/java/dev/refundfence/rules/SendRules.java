@@ -157,7 +157,7 @@ public final class SendRules {
                     DATABASE_IN_DOUBT,
                     NOT_APPROVED,
                     PAYMENT_UNREAD,
-                    REQUEST_CANNOT_BE_RENDERED -> Effect.RETRY.then(ReviewReason.INTERNAL_FAULT);
+                    REQUEST_CANNOT_BE_RENDERED -> Effect.RETRY.then(ReviewReason.INTERNAL_ERROR);
             case DISPUTED -> Effect.RETRY.then(ReviewReason.PAYMENT_DISPUTED);
             case OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED -> Effect.RETRY.then(ReviewReason.REFUNDED_OUTSIDE);
             case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.BatchLine;
@@ -111,7 +111,7 @@ class BatchCheckTest {
                         shop.start(id, Actor.operator("Ann")),
                         shop.start(id, Actor.operator("stranger")),
                         shop.start(id, CALLER),
-                        shop.start(id, Actor.caller(new Scope("kiosk"))),
+                        shop.start(id, Actor.caller(new Caller("kiosk"))),
                         shop.batches.start(id, BOB, "another digest")))
                 .extracting(
                         answer -> ((Batches.Answer.Refused) answer).reason().word())

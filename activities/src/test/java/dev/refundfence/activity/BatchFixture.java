@@ -12,7 +12,7 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.BatchLine;
@@ -57,7 +57,7 @@ final class BatchFixture implements AutoCloseable {
             ProviderContract.Resend.REPLAYS_ACCEPTED));
 
     final StoreFixture store = StoreFixture.shared();
-    final FakeProvider provider = new FakeProvider();
+    final ScriptedGateway provider = new ScriptedGateway();
     final Batches batches = new Batches(store.transactions, StoreFixture.STAFF);
     final BatchReports reports = new BatchReports(store.transactions, new DailyLimits(Map.of()));
     final ProviderControls controls = new ProviderControls(store.transactions);
@@ -112,8 +112,8 @@ final class BatchFixture implements AutoCloseable {
 
     /** A line that carries its payment of 100.00 EUR. */
     static BatchLine.Request carrying(String key, String paymentId, String providerPaymentId, Long minor) {
-        var payment = new PaymentRequest(
-                SHOP, paymentId, new PaymentRequest.ProviderRef(LEDGER, null, providerPaymentId), new Money(10_000, "EUR"));
+        var payment = new ValidPaymentRequest(
+                SHOP, paymentId, new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId), new Money(10_000, "EUR"));
         return new BatchLine.Request(new OperationKey(key), paymentId, minor, "EUR", payment, "festival", Map.of());
     }
 

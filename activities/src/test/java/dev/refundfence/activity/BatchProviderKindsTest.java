@@ -16,7 +16,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -25,7 +25,7 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.batch.BatchLine;
 import dev.refundfence.store.batch.LineResult;
 import dev.refundfence.store.job.LowBalances;
@@ -73,10 +73,10 @@ class BatchProviderKindsTest {
     void a_line_that_the_provider_has_queued_for_funds_is_not_called_cancelled() {
         long id = shop.approved(tickets(2));
         shop.runWithoutSends();
-        var queued = new ArrayList<CallOrder>();
-        shop.provider.answersNext(order -> {
-            queued.add(order);
-            return reply(new ProviderOutcome.Pending("re-" + order.providerKey(), "queued", true));
+        var queued = new ArrayList<SendRequest>();
+        shop.provider.answersNext(send -> {
+            queued.add(send);
+            return reply(new ProviderOutcome.Pending("re-" + send.providerKey(), "queued", true));
         });
         shop.finish(shop.store.claim(shop.job("k-1")));
         shop.batches.cancel(id, ANN, null);
@@ -124,7 +124,7 @@ class BatchProviderKindsTest {
         BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);
         long id = shop.approved(List.of(all));
         new Registrations(shop.store.transactions, shop.providers)
-                .register(new PaymentRequest(SHOP, "order-1", all.payment().providerRef(), new Money(25_000, "EUR")));
+                .register(new ValidPaymentRequest(SHOP, "order-1", all.payment().providerRef(), new Money(25_000, "EUR")));
 
         shop.runAndSend();
         shop.approved(List.of(line("all", "order-1", null)));
@@ -141,7 +141,7 @@ class BatchProviderKindsTest {
     }
 
     private void answerNext(ProviderOutcome outcome) {
-        shop.provider.answersNext(order -> reply(outcome));
+        shop.provider.answersNext(send -> reply(outcome));
     }
 
     private static ProviderResult reply(ProviderOutcome outcome) {
@@ -163,8 +163,8 @@ class BatchProviderKindsTest {
         }
 
         @Override
-        public ProviderResult send(CallOrder order) {
-            make(null, order.amount().minor());
+        public ProviderResult send(SendRequest send) {
+            make(null, send.amount().minor());
             return BatchProviderKindsTest.reply(new ProviderOutcome.Pending(null, "accepted"));
         }
 

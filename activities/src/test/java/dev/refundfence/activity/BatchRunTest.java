@@ -17,7 +17,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
@@ -151,7 +151,7 @@ class BatchRunTest {
     void a_cancel_ends_the_refunds_whose_sends_paid_nothing_but_not_one_whose_reply_was_lost() {
         long id = shop.approved(tickets(3));
         declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
-        shop.provider.answersNext(order -> FakeProvider.silence(new ProviderOutcome.NotSent("connection refused")));
+        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
         shop.provider.losesNextReply();
         shop.runWithoutSends();
         List<String> keys = List.of("k-1", "k-2", "k-3");
@@ -227,7 +227,7 @@ class BatchRunTest {
                 .isEmpty();
 
         // Tomorrow too, in case midnight passes.
-        shop.store.asOwner("INSERT INTO daily_totals (scope, currency, utc_day, accepted_minor) VALUES"
+        shop.store.asOwner("INSERT INTO daily_totals (caller, currency, utc_day, accepted_minor) VALUES"
                 + " ('shop', 'EUR', UTC_DATE(), 2000), ('shop', 'EUR', UTC_DATE() + INTERVAL 1 DAY, 2000)");
         assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", -1_500L));
 
@@ -360,11 +360,11 @@ class BatchRunTest {
     }
 
     private void declineNext(ProviderOutcome.Declined refusal) {
-        shop.provider.answersNext(order -> new ProviderGateway.ProviderResult(refusal, new Reply("400", null, "{}")));
+        shop.provider.answersNext(send -> new ProviderGateway.ProviderResult(refusal, new Reply("400", null, "{}")));
     }
 
-    private static CallOrder lostSendOf(String key) {
-        return new CallOrder(
+    private static SendRequest lostSendOf(String key) {
+        return new SendRequest(
                 key(key),
                 LEDGER,
                 StoreFixture.CONTRACT.key().keyOf(key(key)),
@@ -373,6 +373,6 @@ class BatchRunTest {
                 null,
                 null,
                 Instant.EPOCH,
-                new CallOrder.ShopFields("order-1", "", Map.of()));
+                new SendRequest.CallerFields("order-1", "", Map.of()));
     }
 }

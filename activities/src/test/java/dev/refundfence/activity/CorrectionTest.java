@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.review.Proposal;
@@ -196,11 +196,11 @@ class CorrectionTest extends PaymentWithAPast {
     @Test
     void a_correction_cannot_take_another_callers_payment_by_its_charge_id() {
         register();
-        var stranger = new Scope("stranger");
-        registrations.register(new PaymentRequest(stranger, id, at(wrongId), euros(10_000)));
+        var stranger = new Caller("stranger");
+        registrations.register(new ValidPaymentRequest(stranger, id, at(wrongId), euros(10_000)));
 
         assertRefusedWhole(
-                () -> registrations.correct(new PaymentRequest(stranger, id, at(charge), euros(99_999))),
+                () -> registrations.correct(new ValidPaymentRequest(stranger, id, at(charge), euros(99_999))),
                 PAYMENT_CONFLICT,
                 "another caller");
     }
@@ -215,7 +215,7 @@ class CorrectionTest extends PaymentWithAPast {
     void refund_that_was_asked_for_by_the_providers_id_alone_does_not_follow_a_correction_of_that_id() {
         String wrong = key("wrong");
         registrations.register(payment(wrong, euros(10_000)));
-        assertThat(ask("k", 3_000, new PaymentRequest(SHOP, wrong, at(wrong), null)))
+        assertThat(ask("k", 3_000, new ValidPaymentRequest(SHOP, wrong, at(wrong), null)))
                 .isInstanceOf(AcceptAnswer.Accepted.class);
 
         assertRefusedWhole(

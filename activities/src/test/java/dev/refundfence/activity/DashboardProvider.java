@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.ProviderContract;
@@ -91,7 +91,7 @@ class DashboardProvider implements ProviderGateway {
         return new ProviderEvent(
                 id,
                 new ProviderEvent.RefundRef(form == Form.FULL ? refund.key : null, refund.id),
-                order -> reported.outcome(),
+                send -> reported.outcome(),
                 new Reply(status.name(), amount, "{}"),
                 reported);
     }
@@ -107,20 +107,20 @@ class DashboardProvider implements ProviderGateway {
     }
 
     @Override
-    public String render(CallOrder order) {
-        return "refund " + order.providerKey();
+    public String render(SendRequest send) {
+        return "refund " + send.providerKey();
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
-        String key = order.providerKey().value();
-        return reply(withKey(key) == null ? make(key, order.amount().minor()) : withKey(key));
+    public ProviderResult send(SendRequest send) {
+        String key = send.providerKey().value();
+        return reply(withKey(key) == null ? make(key, send.amount().minor()) : withKey(key));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder order, LookupWay way) {
+    public ProviderResult lookUp(SendRequest send, LookupWay way) {
         if (way == LookupWay.PROVIDER_ID) {
-            return reply(withId(order.providerRefundId()));
+            return reply(withId(send.providerRefundId()));
         }
         List<RefundListSearch.ListedRefund> listed = refunds.stream()
                 .map(refund -> new RefundListSearch.ListedRefund(
@@ -133,7 +133,7 @@ class DashboardProvider implements ProviderGateway {
                         event(refund.id, refund, refund.status, Form.FULL)))
                 .toList();
         return RefundListSearch.search(
-                order,
+                send,
                 1,
                 cursor -> new HttpResult.Replied(200, Map.of(), ""),
                 body -> new RefundListSearch.Page(new Reply("listed", null, "{}"), listed, true, Optional.empty()),

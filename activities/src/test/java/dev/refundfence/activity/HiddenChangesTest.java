@@ -118,7 +118,7 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_that_is_booked_with_more_than_its_order_is_a_suspect_of_another_refunds_retry() {
+    void a_refund_that_is_booked_with_more_than_its_request_is_a_suspect_of_another_refunds_retry() {
         failed();
         long job = books.accept(2_000);
         var forBoth = provider.make(null, 5_000);

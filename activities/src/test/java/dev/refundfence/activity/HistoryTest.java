@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.DashboardProvider.Refund;
 import dev.refundfence.core.EarlierRefund;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.Together;
@@ -292,7 +292,7 @@ class HistoryTest extends PaymentWithAPast {
     @Test
     void another_payments_refund_or_key_is_refused() {
         isReadable = false;
-        registrations.register(new PaymentRequest(SHOP, key("other"), at(key("other")), euros(10_000), List.of(whole)));
+        registrations.register(new ValidPaymentRequest(SHOP, key("other"), at(key("other")), euros(10_000), List.of(whole)));
 
         assertIsInvalid("a refund of another payment", new EarlierRefund(3_000, null, old.id, null));
         assertIsInvalid("each key has one payment", new EarlierRefund(3_000, null, null, key("old")));
@@ -328,11 +328,11 @@ class HistoryTest extends PaymentWithAPast {
     @Test
     void another_caller_cannot_reach_the_payment_by_its_charge_id() {
         register();
-        var theirs = new PaymentRequest(new Scope("stranger"), charge, at(charge), euros(99_999), List.of(whole));
+        var theirs = new ValidPaymentRequest(new Caller("stranger"), charge, at(charge), euros(99_999), List.of(whole));
 
         assertRefusedWhole(() -> registrations.register(theirs), RefusalCode.PAYMENT_CONFLICT, "another caller");
         assertRefusedWhole(() -> registrations.findOrRegister(theirs), RefusalCode.PAYMENT_CONFLICT, "another caller");
-        assertThat(ask("theirs", 100, new PaymentRequest(theirs.scope(), charge, at(charge), null)))
+        assertThat(ask("theirs", 100, new ValidPaymentRequest(theirs.caller(), charge, at(charge), null)))
                 .isInstanceOf(AcceptAnswer.Refused.class);
     }
 
@@ -340,7 +340,7 @@ class HistoryTest extends PaymentWithAPast {
     void both_forms_of_an_id_share_one_balance() {
         register(whole);
 
-        assertThat(ask("by-charge", 2_500, new PaymentRequest(SHOP, charge, at(charge), null)))
+        assertThat(ask("by-charge", 2_500, new ValidPaymentRequest(SHOP, charge, at(charge), null)))
                 .isInstanceOf(AcceptAnswer.Accepted.class);
         assertThat(books.balance().refundableMinor()).isEqualTo(4_500);
     }
@@ -361,8 +361,8 @@ class HistoryTest extends PaymentWithAPast {
 
     @Test
     void a_registration_that_another_caller_overtakes_is_refused() {
-        var stranger = new Scope("stranger");
-        duringRead = () -> registrations.register(new PaymentRequest(stranger, id, at(id), euros(10_000)));
+        var stranger = new Caller("stranger");
+        duringRead = () -> registrations.register(new ValidPaymentRequest(stranger, id, at(id), euros(10_000)));
 
         assertThat(register(whole)).isInstanceOf(RegisterAnswer.Refused.class);
         assertThat(store.payments.find(SHOP, id)).isEmpty();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class KeyLifeTest {
     static StoreFixture store;
 
-    private final FakeProvider provider = new FakeProvider();
+    private final ScriptedGateway provider = new ScriptedGateway();
     private final Worker worker = new Worker(store.pool, provider);
 
     @BeforeAll
@@ -87,7 +87,7 @@ class KeyLifeTest {
     private RefundStatus notFound(long job) {
         store.rows.goesBy(job, "1 MINUTE");
         Fence lookUp = claimed(job, NextAction.RECONCILE);
-        provider.answersNext(order -> new ProviderResult(new NotFound("by_key"), new Reply("404", null, "{}")));
+        provider.answersNext(send -> new ProviderResult(new NotFound("by_key"), new Reply("404", null, "{}")));
         return worker.lookUpAndWrite(lookUp).refund();
     }
 

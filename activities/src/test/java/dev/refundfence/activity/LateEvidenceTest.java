@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class LateEvidenceTest {
     static StoreFixture store;
-    private final FakeProvider provider = new FakeProvider();
+    private final ScriptedGateway provider = new ScriptedGateway();
     private final Worker worker = new Worker(store.pool, provider);
     private final Fence first = store.held();
     private final long job = first.jobId();
@@ -130,12 +130,12 @@ class LateEvidenceTest {
     }
 
     private void send(ProviderOutcome answer) {
-        provider.answersNext(order -> reply(answer));
+        provider.answersNext(send -> reply(answer));
         worker.sendAndWrite(first);
     }
 
     private void succeedsWhileTelling(ProviderOutcome hint) {
-        provider.answersNext(order -> {
+        provider.answersNext(send -> {
             store.evidenceArrived(job, hint, false);
             return reply(success);
         });
@@ -146,7 +146,7 @@ class LateEvidenceTest {
     private String lookUp(ProviderOutcome answer) {
         assertThat(store.rows.job(job).getNextRunAt()).isNotNull();
         store.rows.isDue(job);
-        provider.answersNext(order -> reply(answer));
+        provider.answersNext(send -> reply(answer));
         Fence fence = store.claimed(job);
         worker.lookUpAndWrite(fence);
         return store.rows.attempt(fence).getEndedAs();
@@ -157,7 +157,7 @@ class LateEvidenceTest {
         assertThat(store.rows.outflow(success.providerRefundId()).getNextLookUpAt())
                 .isNotNull();
         store.rows.execute("UPDATE outflows SET next_look_up_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
-        provider.answersNext(order -> reply(answer));
+        provider.answersNext(send -> reply(answer));
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
         var calls = new OutflowCalls(
                 lookUps,

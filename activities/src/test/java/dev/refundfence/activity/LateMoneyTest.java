@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
@@ -239,7 +239,7 @@ class LateMoneyTest extends ReadablePayment {
     @ValueSource(booleans = {true, false})
     void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
-        RefundRequest shared = StoreFixture.request(provider.name, 2_500);
+        ValidRefundRequest shared = StoreFixture.request(provider.name, 2_500);
         store.acceptances.accept(shared, "ann");
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
         if (callerAsksToo) {

@@ -3,8 +3,8 @@ package dev.refundfence.activity;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.core.Scope;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.core.Caller;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.intake.RegisterAnswer;
@@ -26,7 +26,7 @@ class LimitedOperatorTest extends PaymentWithAPast {
     @Test
     void a_look_up_by_the_providers_id_neither_shows_nor_changes_the_payment() {
         register();
-        var request = new PaymentRequest(new Scope("outlet"), charge, at(charge), null);
+        var request = new ValidPaymentRequest(new Caller("outlet"), charge, at(charge), null);
         assertThat(registrations.lookUp(request, "ann")).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         captured += 1_000;
 

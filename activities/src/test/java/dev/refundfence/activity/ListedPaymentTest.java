@@ -3,7 +3,7 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
@@ -30,13 +30,13 @@ class ListedPaymentTest {
 
     private final DashboardProvider provider = new DashboardProvider("listed") {
         @Override
-        public ProviderResult send(CallOrder order) {
+        public ProviderResult send(SendRequest send) {
             return new ProviderResult(new Declined("refused"), new Reply("400", null, "{}", null, null, hint, null));
         }
 
         @Override
-        public ProviderResult lookUp(CallOrder order, LookupWay way) {
-            return silent ? silence() : super.lookUp(order, way);
+        public ProviderResult lookUp(SendRequest send, LookupWay way) {
+            return silent ? silence() : super.lookUp(send, way);
         }
     };
     private final OnePayment books = new OnePayment(store, provider).register();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
@@ -15,8 +15,8 @@ import dev.refundfence.provider.adyen.AdyenProvider;
 import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -66,7 +66,7 @@ class LostKeyRenewalTest {
     private final EvidenceInbox inbox = new EvidenceInbox(store.transactions);
 
     @AutoClose
-    private StandIn fake;
+    private FakeProvider fake;
 
     private TestAccount account;
     private String payment;
@@ -95,7 +95,7 @@ class LostKeyRenewalTest {
         restore();
         passes("5 DAY");
         sendAgainDespiteTheLoss();
-        fake.injectFaults(payment, StandIn.Fault.REPLY_IS_LOST, StandIn.Fault.REPLY_IS_LOST);
+        fake.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST, FakeProvider.Fault.REPLY_IS_LOST);
         work();
 
         passes("4 DAY");
@@ -226,7 +226,7 @@ class LostKeyRenewalTest {
         open(new StripeProvider());
         job = store.accepted("order");
         fake.setInitialStatus(payment, "failed");
-        ((StandInStripe) fake).setRefundReason(payment, "insufficient_funds");
+        ((FakeStripe) fake).setRefundReason(payment, "insufficient_funds");
         work();
         assertThat(reviewReason()).isEqualTo("insufficient_balance");
         for (int key = 2; key < paidKey; key++) {
@@ -252,7 +252,7 @@ class LostKeyRenewalTest {
     }
 
     private void open(ProviderType type) throws IOException {
-        fake = StandIn.start(type.name());
+        fake = FakeProvider.start(type.name());
         account = new TestAccount(type, fake.address(), fake.settings());
         payment = fake.paymentId(1);
         fake.capture(payment, 10_000, "EUR");
@@ -300,8 +300,8 @@ class LostKeyRenewalTest {
         }
         ProviderGateway gateway = account.gateway();
         String request =
-                gateway.render(new CallOrder(store.rows.key(job), LEDGER, key, payment, AMOUNT, null, null, null));
-        gateway.send(new CallOrder(store.rows.key(job), LEDGER, key, payment, AMOUNT, null, request, null));
+                gateway.render(new SendRequest(store.rows.key(job), LEDGER, key, payment, AMOUNT, null, null, null));
+        gateway.send(new SendRequest(store.rows.key(job), LEDGER, key, payment, AMOUNT, null, request, null));
     }
 
     /** Adopts a restored database, accepts its gap without the lost webhooks, and waits until every lost send has arrived. */

@@ -1,6 +1,6 @@
 package dev.refundfence.activity;
 
-import static dev.refundfence.standin.StandIn.Fault.REPLY_IS_LOST;
+import static dev.refundfence.fake.FakeProvider.Fault.REPLY_IS_LOST;
 import static dev.refundfence.store.StoreFixture.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +9,8 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandIn.Fault;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.Claims;
@@ -45,7 +45,7 @@ class LostRefusalTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @AutoClose
-    private StandIn stripe;
+    private FakeProvider stripe;
 
     private ProviderGateway gateway;
     private String payment;
@@ -53,7 +53,7 @@ class LostRefusalTest {
 
     @BeforeEach
     void acceptRefundThatTheBalanceDoesNotCover() throws IOException {
-        stripe = StandIn.start("stripe");
+        stripe = FakeProvider.start("stripe");
         gateway = new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();
         payment = stripe.paymentId(1);
         stripe.capture(payment, 10_000, "EUR");

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.client.CredentialsRefusedException;
 import dev.refundfence.workflow.AwaitWorkflowImpl;
 import dev.refundfence.workflow.contract.NexusRefundClient;
-import dev.refundfence.workflow.contract.OrderSigner;
-import dev.refundfence.workflow.contract.PaymentOrder;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.RequestSigner;
+import dev.refundfence.workflow.contract.PaymentRequest;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.nexusrpc.Operation;
 import io.nexusrpc.Service;
 import io.nexusrpc.handler.HandlerException;
@@ -50,15 +50,15 @@ public class NexusAuthenticationTest {
             {"operation_key":"r-1","payment_id":"p-1","amount_minor":3000,"currency":"EUR","state":"ready"}""";
 
     private final CompletableFuture<String> waitingWorkflow = new CompletableFuture<>();
-    private final OrderVerifier allowingUnsigned =
-            new OrderVerifier(Map.of("shop", List.of(new OrderSigner(SECRET))), true);
+    private final RequestVerifier allowingUnsigned =
+            new RequestVerifier(Map.of("shop", List.of(new RequestSigner(SECRET))), true);
     private final StatusActivityImpl statuses = new StatusActivityImpl(allowingUnsigned, (key, withText) -> {
         waitingWorkflow.complete(Activity.getExecutionContext().getInfo().getWorkflowId());
         return OPEN_REFUND;
     });
     // Without a store, because no request gets that far.
     private final RefundServiceImpl service = new RefundServiceImpl(
-            new OrderSteps(allowingUnsigned, null, null), new PaymentActivityImpl(allowingUnsigned, null), statuses);
+            new CallerSteps(allowingUnsigned, null, null), new PaymentActivityImpl(allowingUnsigned, null), statuses);
 
     @AutoClose
     private final TestWorkflowEnvironment temporal = TestWorkflowEnvironment.newInstance(
@@ -152,11 +152,11 @@ public class NexusAuthenticationTest {
 
     @Test
     void no_operation_takes_an_unsigned_request_even_where_the_namespace_may_send_them() {
-        var status = new StatusOrder("shop", "r-1", "nonce", 1_000, null);
+        var status = new StatusRequest("shop", "r-1", "nonce", 1_000, null);
 
-        assertRefused(service.register(), new PaymentOrder("shop", "p-1", "ledger", null, "debit-1", 9_000, "EUR"));
-        assertRefused(service.request(), RefundOrder.of("shop", "r-1", "p-1", 3_000, "EUR"));
-        assertRefused(service.cancel(), RefundOrder.keyOnly("shop", "r-1"));
+        assertRefused(service.register(), new PaymentRequest("shop", "p-1", "ledger", null, "debit-1", 9_000, "EUR"));
+        assertRefused(service.request(), RefundRequest.of("shop", "r-1", "p-1", 3_000, "EUR"));
+        assertRefused(service.cancel(), RefundRequest.keyOnly("shop", "r-1"));
         assertRefused(service.status(), status);
         assertRefused(service.await(), status);
     }

@@ -11,7 +11,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
@@ -94,7 +94,7 @@ final class OnePayment {
     }
 
     long askAsOperator(long minor, Runnable beforeApproval) {
-        RefundRequest request = StoreFixture.request(name, minor);
+        ValidRefundRequest request = StoreFixture.request(name, minor);
         long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, "ann"))
                 .refund()
                 .jobId();

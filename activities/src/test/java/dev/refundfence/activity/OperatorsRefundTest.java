@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.store.review.Proposal.Details;
@@ -62,7 +62,7 @@ class OperatorsRefundTest extends ReadablePayment {
 
     @Test
     void the_shops_request_under_the_key_of_an_operators_is_unpaid_when_that_is_cancelled() {
-        RefundRequest shared = StoreFixture.request(provider.name, 3_000);
+        ValidRefundRequest shared = StoreFixture.request(provider.name, 3_000);
         store.acceptances.accept(shared, "ann");
         store.acceptances.accept(shared);
         new Cancellations(store.transactions).cancel(shared.key());

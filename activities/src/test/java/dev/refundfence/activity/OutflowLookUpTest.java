@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.activity.DashboardProvider.Form;
 import dev.refundfence.activity.DashboardProvider.Refund;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -57,9 +57,9 @@ class OutflowLookUpTest {
         }
 
         @Override
-        public ProviderResult send(CallOrder order) {
-            make(order.providerKey().value(), order.amount().minor()).status = sendsEndAs;
-            ProviderResult result = super.send(order);
+        public ProviderResult send(SendRequest send) {
+            make(send.providerKey().value(), send.amount().minor()).status = sendsEndAs;
+            ProviderResult result = super.send(send);
             return scripted == null ? result : scripted;
         }
 
@@ -70,12 +70,12 @@ class OutflowLookUpTest {
         }
 
         @Override
-        public ProviderResult lookUp(CallOrder order, LookupWay way) {
+        public ProviderResult lookUp(SendRequest send, LookupWay way) {
             asked.add(way);
             if (way == LookupWay.LIST_BY_PAYMENT && listHidesAll) {
                 return new ProviderResult(new ProviderOutcome.NotFound("in the list"), null);
             }
-            return way == LookupWay.MERCHANT_REFERENCE ? super.send(order) : super.lookUp(order, way);
+            return way == LookupWay.MERCHANT_REFERENCE ? super.send(send) : super.lookUp(send, way);
         }
     };
     private boolean listHidesAll;

@@ -7,7 +7,7 @@ import dev.refundfence.activity.DashboardProvider.Form;
 import dev.refundfence.activity.DashboardProvider.Refund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Reply;
@@ -15,7 +15,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
@@ -52,8 +52,8 @@ class OutsideRefundsTest {
         }
 
         @Override
-        public ProviderResult send(CallOrder order) {
-            ProviderResult result = super.send(order);
+        public ProviderResult send(SendRequest send) {
+            ProviderResult result = super.send(send);
             return losesReplies ? silence() : result;
         }
     };
@@ -209,7 +209,7 @@ class OutsideRefundsTest {
                 new ProviderEvent(
                         "",
                         new ProviderEvent.RefundRef(null, "re-foreign"),
-                        order -> foreign.outcome(),
+                        send -> foreign.outcome(),
                         new Reply("OK", null, "{}"),
                         foreign));
         books.lookUp();
@@ -271,7 +271,7 @@ class OutsideRefundsTest {
 
     @Test
     void a_refund_that_was_paid_before_the_database_lost_it_is_a_case_if_its_repetition_is_refused() {
-        RefundRequest request = StoreFixture.request(provider.name, 6_000);
+        ValidRefundRequest request = StoreFixture.request(provider.name, 6_000);
         books.register();
         store.acceptances.accept(request);
         long lost = store.rows.jobId(request.key());

@@ -178,7 +178,7 @@ class PaidByHandTest extends ReadablePayment {
     }
 
     @Test
-    void one_refund_by_hand_must_cover_its_own_order_and_the_debt_that_it_closes() {
+    void one_refund_by_hand_must_cover_its_own_request_and_the_debt_that_it_closes() {
         long first = failed();
         long second = books.accept(2_000);
         putInReview(second);
@@ -259,7 +259,7 @@ class PaidByHandTest extends ReadablePayment {
     }
 
     @Test
-    void a_suspect_is_also_found_by_the_amount_that_was_paid_instead_of_the_order() {
+    void a_suspect_is_also_found_by_the_amount_that_was_paid_instead_of_the_request() {
         refundInDashboard();
         long job = books.accept(3_500);
         putInReview(job);

@@ -3,7 +3,7 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
@@ -62,12 +62,12 @@ class PaymentReadTest {
         }
 
         @Override
-        public ProviderResult send(CallOrder order) {
+        public ProviderResult send(SendRequest send) {
             if (refusesAsRefunded) {
                 var reply = new Reply("400", null, "{}", null, null, new PaymentHint(List.of(), null), null);
                 return new ProviderResult(new ProviderOutcome.Declined("already_refunded"), reply);
             }
-            return losesRequests ? silence() : super.send(order);
+            return losesRequests ? silence() : super.send(send);
         }
     };
     private final OnePayment books = new OnePayment(store, provider).register();

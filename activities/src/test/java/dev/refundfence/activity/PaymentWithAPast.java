@@ -9,7 +9,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -19,8 +19,8 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Reports;
@@ -103,10 +103,10 @@ abstract class PaymentWithAPast {
         }
 
         @Override
-        public ProviderResult send(CallOrder order) {
-            sentTo.add(order.providerPaymentId());
+        public ProviderResult send(SendRequest send) {
+            sentTo.add(send.providerPaymentId());
             duringSend.run();
-            return super.send(order);
+            return super.send(send);
         }
     };
 
@@ -128,12 +128,12 @@ abstract class PaymentWithAPast {
         return new Money(minor, "EUR");
     }
 
-    static PaymentRequest.ProviderRef at(String providerPaymentId) {
-        return new PaymentRequest.ProviderRef(LEDGER, null, providerPaymentId);
+    static ValidPaymentRequest.ProviderRef at(String providerPaymentId) {
+        return new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId);
     }
 
-    PaymentRequest payment(String providerPaymentId, Money amount, EarlierRefund... history) {
-        return new PaymentRequest(SHOP, id, at(providerPaymentId), amount, List.of(history));
+    ValidPaymentRequest payment(String providerPaymentId, Money amount, EarlierRefund... history) {
+        return new ValidPaymentRequest(SHOP, id, at(providerPaymentId), amount, List.of(history));
     }
 
     RegisterAnswer register(EarlierRefund... history) {
@@ -149,11 +149,11 @@ abstract class PaymentWithAPast {
         return ask(name, minor, null);
     }
 
-    AcceptAnswer ask(String name, long minor, PaymentRequest carried) {
-        var key = new RefundKey(carried == null ? SHOP : carried.scope(), new OperationKey(key(name)));
+    AcceptAnswer ask(String name, long minor, ValidPaymentRequest carried) {
+        var key = new RefundKey(carried == null ? SHOP : carried.caller(), new OperationKey(key(name)));
         String paymentId = carried == null ? id : carried.paymentId();
         return requests.accept(
-                new RefundRequest(key, paymentId, euros(minor), RefundRequest.Extras.NONE, carried), null);
+                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried), null);
     }
 
     long accepted(String name, long minor) {

@@ -16,7 +16,7 @@ import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.schema.DefaultSchema;
 import dev.refundfence.store.Reports;
@@ -92,8 +92,8 @@ class PersonalContentTest {
 
     @Test
     void erasure_spares_other_payments_and_is_in_the_audit_log_even_when_repeated() {
-        RefundRequest erased = paid();
-        RefundRequest other = paid();
+        ValidRefundRequest erased = paid();
+        ValidRefundRequest other = paid();
 
         assertThat(erase(erased.paymentId())).isEqualTo(new Answer.Erased(2));
         assertThat(erase(erased.paymentId())).isEqualTo(new Answer.Erased(0));
@@ -129,7 +129,7 @@ class PersonalContentTest {
 
     @Test
     void open_refund_keeps_its_request_for_the_resend_and_its_payments_other_text() {
-        RefundRequest first = paid();
+        ValidRefundRequest first = paid();
         Fence open = sending(request(first.paymentId(), 700));
 
         assertIsKept(first.paymentId());
@@ -141,7 +141,7 @@ class PersonalContentTest {
 
     @Test
     void returned_refund_keeps_its_text_until_it_is_handled() {
-        RefundRequest refund = paid();
+        ValidRefundRequest refund = paid();
         long job = store.returned(store.rows.jobId(refund.key()));
 
         assertIsKept(refund.paymentId());
@@ -204,7 +204,7 @@ class PersonalContentTest {
 
     @Test
     void reason_of_a_rejection_is_erased_even_after_the_refund_has_lost_its_failure_code() {
-        RefundRequest refund = rejected();
+        ValidRefundRequest refund = rejected();
         // As when a failover has lost its send, and operators book the payout later.
         store.rows.execute("UPDATE refund_jobs SET failure_code = NULL");
 
@@ -216,7 +216,7 @@ class PersonalContentTest {
     @Test
     void unexplained_orphans_are_kept_and_do_not_stop_the_expiry_of_younger_rows() {
         store.rows.execute(
-                "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, outcome, verified,"
+                "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, outcome, is_proof,"
                         + " payload, received_at) WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < "
                         + RollingScan.WINDOW
                         + ") SELECT 'ledger', 'default', n, 'event', 'unknown', FALSE, 'orphan', UTC_TIMESTAMP(6)"
@@ -252,7 +252,7 @@ class PersonalContentTest {
         batches.approved(List.of(line("k-1", inBatch)));
         batches.runAndSend();
 
-        RefundRequest paid = paid();
+        ValidRefundRequest paid = paid();
         long job = store.rows.jobId(paid.key());
         observation("" + job);
         store.rows.execute(
@@ -267,7 +267,7 @@ class PersonalContentTest {
                 new Proposal.Justification(NAME, NAME),
                 "ann"));
 
-        RefundRequest rejected = rejected();
+        ValidRefundRequest rejected = rejected();
 
         String refundedOutside = store.payment();
         var outside = new ReportedRefund(
@@ -281,7 +281,7 @@ class PersonalContentTest {
                         new ProviderEvent(
                                 "event-1",
                                 new ProviderEvent.RefundRef(null, "outside-1"),
-                                order -> outside.outcome(),
+                                send -> outside.outcome(),
                                 new Reply("succeeded", outside.amount(), NAME),
                                 outside));
 
@@ -305,8 +305,8 @@ class PersonalContentTest {
     }
 
     /** A refund of 15.00 EUR that has succeeded, with the name in its request and in the provider's reply. */
-    private RefundRequest paid() {
-        RefundRequest request = request(store.payment(), 1_500);
+    private ValidRefundRequest paid() {
+        ValidRefundRequest request = request(store.payment(), 1_500);
         Fence fence = sending(request);
         store.calls.store(new CallResult(
                 request.key(),
@@ -319,26 +319,26 @@ class PersonalContentTest {
     }
 
     /** An operator's refund of 9.00 EUR, with the name in the reason of its rejection. */
-    private RefundRequest rejected() {
-        RefundRequest request = request(store.payment(), 900);
+    private ValidRefundRequest rejected() {
+        ValidRefundRequest request = request(store.payment(), 900);
         store.acceptances.accept(request, "ann");
         var approver = new Approver(store.transactions);
         assertThat(approver.reject(approver.look(request.key()), NAME, "bob")).isEqualTo("rejected");
         return request;
     }
 
-    private Fence sending(RefundRequest request) {
+    private Fence sending(ValidRefundRequest request) {
         Fence fence = store.claimed(((AcceptAnswer.Accepted) store.acceptances.accept(request))
                 .refund()
                 .jobId());
-        store.calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "reason=" + NAME);
+        store.calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "reason=" + NAME);
         return fence;
     }
 
-    private static RefundRequest request(String payment, long minor) {
-        RefundRequest plain = StoreFixture.request(payment, minor);
-        return new RefundRequest(
-                plain.key(), payment, plain.amount(), new RefundRequest.Extras(NAME, Map.of("customer", NAME), false));
+    private static ValidRefundRequest request(String payment, long minor) {
+        ValidRefundRequest plain = StoreFixture.request(payment, minor);
+        return new ValidRefundRequest(
+                plain.key(), payment, plain.amount(), new ValidRefundRequest.Extras(NAME, Map.of("customer", NAME), false));
     }
 
     private static BatchLine.Request line(String key, String payment) {
@@ -349,7 +349,7 @@ class PersonalContentTest {
     private long observation(String jobId) {
         return store.transactions.write(sql -> {
             sql.execute(
-                    "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, job_id, outcome, verified,"
+                    "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, job_id, outcome, is_proof,"
                             + " payload, reason, received_at) VALUES ('ledger', 'default', ?, 'event', " + jobId
                             + ", 'unknown', FALSE, ?, ?, UTC_TIMESTAMP(6))",
                     UUID.randomUUID().toString(),

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ProviderCallTest {
     static StoreFixture store;
 
-    private final FakeProvider provider = new FakeProvider();
+    private final ScriptedGateway provider = new ScriptedGateway();
     private final LossyDataSource line = new LossyDataSource(store.pool);
     private final Worker worker = new Worker(line.dataSource(), provider);
 
@@ -69,9 +69,9 @@ class ProviderCallTest {
     void reply_for_a_refund_that_the_database_has_lost_counts_on_its_payment() {
         Fence fence = store.held();
         String payment = store.rows.job(fence.jobId()).getPaymentId();
-        provider.answersNext(order -> {
+        provider.answersNext(send -> {
             store.asOwner("DELETE FROM refund_jobs WHERE id = " + fence.jobId());
-            return provider.carryOut(order);
+            return provider.carryOut(send);
         });
         ProviderOutcome heard = worker.send(fence);
         assertThat(store.payments.outsideMoney(StoreFixture.SHOP, payment, 10))
@@ -228,7 +228,7 @@ class ProviderCallTest {
     }
 
     @Test
-    void stored_request_that_is_not_the_order_is_never_sent_and_goes_to_an_operator() {
+    void stored_request_that_differs_from_the_row_is_never_sent_and_goes_to_an_operator() {
         Fence fence = store.held();
         store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + fence.jobId());
 
@@ -242,10 +242,10 @@ class ProviderCallTest {
     @Test
     void refused_credentials_pause_the_providers_sends_and_nothing_else_does() {
         ProviderControls switches = new ProviderControls(store.transactions);
-        provider.answersNext(order -> FakeProvider.silence(new NotSent("rate_limited")));
+        provider.answersNext(send -> ScriptedGateway.silence(new NotSent("rate_limited")));
         worker.send(store.held());
         assertThat(switches.get(StoreFixture.LEDGER).sendsPaused()).isFalse();
-        provider.answersNext(order -> FakeProvider.silence(new NotSent(StopReason.CREDENTIALS_REFUSED)));
+        provider.answersNext(send -> ScriptedGateway.silence(new NotSent(StopReason.CREDENTIALS_REFUSED)));
         worker.send(store.held());
         assertThat(switches.get(StoreFixture.LEDGER).pauseReason()).isEqualTo("credentials_refused");
     }

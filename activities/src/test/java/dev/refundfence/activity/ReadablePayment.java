@@ -4,7 +4,7 @@ import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
@@ -103,8 +103,8 @@ abstract class ReadablePayment {
         }
 
         @Override
-        public ProviderResult lookUp(CallOrder order, ProviderContract.LookupWay way) {
-            ProviderResult result = super.lookUp(order, way);
+        public ProviderResult lookUp(SendRequest send, ProviderContract.LookupWay way) {
+            ProviderResult result = super.lookUp(send, way);
             duringLookUp.run();
             return result;
         }
@@ -129,15 +129,15 @@ abstract class ReadablePayment {
         }
 
         @Override
-        public ProviderResult send(CallOrder order) {
+        public ProviderResult send(SendRequest send) {
             if (pends) {
-                Refund made = make(order.providerKey().value(), order.amount().minor());
+                Refund made = make(send.providerKey().value(), send.amount().minor());
                 made.status = ReportedRefund.Status.PENDING;
                 ProviderEvent told = event(made, Form.FULL);
-                return new ProviderResult(told.outcomeFor().apply(order), told.reply());
+                return new ProviderResult(told.outcomeFor().apply(send), told.reply());
             }
             ProviderResult result =
-                    refusal == null ? super.send(order) : new ProviderResult(refusal, new Reply("400", null, "{}"));
+                    refusal == null ? super.send(send) : new ProviderResult(refusal, new Reply("400", null, "{}"));
             duringSend.run();
             return result;
         }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.intake.RegisterAnswer;
@@ -39,7 +39,7 @@ class RegistrationsTest {
     @Test
     void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
         String payment = store.payment(100, "HRK");
-        RefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
+        ValidRefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
 
         assertThat(register(payment, "debit-" + payment, "HRK")).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
@@ -47,11 +47,11 @@ class RegistrationsTest {
     }
 
     private static RegisterAnswer register(String id, String atProvider, String currency) {
-        return new Registrations(store.transactions, new FakeProvider().alone())
-                .register(new PaymentRequest(
+        return new Registrations(store.transactions, new ScriptedGateway().alone())
+                .register(new ValidPaymentRequest(
                         StoreFixture.SHOP,
                         id,
-                        new PaymentRequest.ProviderRef("ledger", null, atProvider),
+                        new ValidPaymentRequest.ProviderRef("ledger", null, atProvider),
                         new Money(100, currency)));
     }
 }

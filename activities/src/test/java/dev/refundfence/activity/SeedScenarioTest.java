@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SeedScenarioTest {
     static StoreFixture store;
 
-    private final FakeProvider provider = new FakeProvider();
+    private final ScriptedGateway provider = new ScriptedGateway();
     private final LossyDataSource line = new LossyDataSource(store.pool);
     /** The worker whose database connection can lose a response. */
     private final Worker old = new Worker(line.dataSource(), provider);

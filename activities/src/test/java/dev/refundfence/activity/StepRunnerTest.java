@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("service")
 class StepRunnerTest {
     private static final Permits ONE_REQUEST = new Permits(StoreFixture.LEDGER, 1);
-    private static final FakeProvider PROVIDER = new FakeProvider();
+    private static final ScriptedGateway PROVIDER = new ScriptedGateway();
     private static StoreFixture store;
     private static LossyDataSource line;
     private static TestActivityEnvironment temporal;
@@ -95,7 +95,7 @@ class StepRunnerTest {
     @CsvSource({"succeeded, COMPLETE", "pending, RESCHEDULE", "declined, FAIL", "mismatch, MANUAL_REVIEW"})
     void call_names_the_write_that_follows_and_so_does_its_copy(String heard, CallReport.Verdict verdict) {
         Fence fence = store.held();
-        PROVIDER.answersNext(order -> new ProviderResult(
+        PROVIDER.answersNext(send -> new ProviderResult(
                 OutcomeColumns.outcome(heard, "pr-" + fence.jobId(), "words", null, false),
                 new Reply("200", null, "{}")));
         assertThat(steps.send(fence, ONE_REQUEST).verdict()).isEqualTo(verdict);

@@ -129,7 +129,7 @@ class TwoPayoutsTest extends ReadablePayment {
     }
 
     @Test
-    void both_owed_covers_no_more_than_the_refunds_order() {
+    void both_owed_covers_no_more_than_the_refunds_request() {
         long first = failed();
         refusal = null;
         turn(books.accept(2_000));
@@ -257,7 +257,7 @@ class TwoPayoutsTest extends ReadablePayment {
         books.tell(new ProviderEvent(
                 other,
                 new ProviderEvent.RefundRef(null, other),
-                order -> told.outcome(),
+                send -> told.outcome(),
                 new Reply("succeeded", told.amount(), "{}"),
                 told));
 

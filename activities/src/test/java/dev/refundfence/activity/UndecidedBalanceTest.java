@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.activity.DashboardProvider.Form;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.intake.RefundIntake;
@@ -23,7 +23,7 @@ class UndecidedBalanceTest {
     private final OnePayment books = new OnePayment(store, provider).register();
     private final DashboardProvider.Refund reported = provider.make(null, 3_000);
     private final RefundIntake intake = StoreFixture.intake(store.transactions, name -> StoreFixture.CONTRACT);
-    private final RefundRequest whole =
+    private final ValidRefundRequest whole =
             StoreFixture.request(books.balance().payment().paymentId(), 10_000);
 
     @Test

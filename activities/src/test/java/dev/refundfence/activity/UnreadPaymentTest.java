@@ -3,7 +3,7 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
@@ -42,10 +42,10 @@ class UnreadPaymentTest {
         }
 
         @Override
-        public ProviderResult send(CallOrder order) {
+        public ProviderResult send(SendRequest send) {
             return refuses
                     ? new ProviderResult(new Declined("refused"), new Reply("400", null, "{}"))
-                    : super.send(order);
+                    : super.send(send);
         }
 
         @Override

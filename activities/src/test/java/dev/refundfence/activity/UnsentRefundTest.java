@@ -20,7 +20,7 @@ class UnsentRefundTest {
     @AutoClose
     private static final StoreFixture STORE = StoreFixture.shared();
 
-    private final FakeProvider provider = new FakeProvider();
+    private final ScriptedGateway provider = new ScriptedGateway();
     private final Worker worker = new Worker(STORE.pool, provider);
 
     @Test
@@ -43,7 +43,7 @@ class UnsentRefundTest {
 
     private NextAction nextAfterAnUnansweredLookUp(Fence stalled, @Nullable String namedRefund) {
         Fence takeover = STORE.takenOver(stalled);
-        provider.answersNext(order -> new ProviderResult(
+        provider.answersNext(send -> new ProviderResult(
                 new Unknown("unreadable_answer"), new Reply("http_200", null, "{}", namedRefund, null)));
         return worker.lookUpAndWrite(takeover).refund().nextAction();
     }

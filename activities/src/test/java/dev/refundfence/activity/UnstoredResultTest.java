@@ -5,7 +5,7 @@ import static dev.refundfence.core.NextAction.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.refund.Fence;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("service")
 class UnstoredResultTest {
     static StoreFixture store;
-    private final FakeProvider provider = new FakeProvider();
+    private final ScriptedGateway provider = new ScriptedGateway();
     private final LossyDataSource line = new LossyDataSource(store.pool);
     private final Worker worker = new Worker(line.dataSource(), provider);
 
@@ -74,9 +74,9 @@ class UnstoredResultTest {
     @Test
     void call_result_whose_commit_is_uncertain_is_stored_again_and_is_there_once() {
         Fence fence = store.held();
-        provider.answersNext(order -> {
+        provider.answersNext(send -> {
             line.loseNextAnswerTo("commit");
-            return provider.carryOut(order);
+            return provider.carryOut(send);
         });
         assertThat(worker.sendAndWrite(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
         assertThat(store.rows.observations(fence.jobId())).containsExactly("send 1 succeeded");
@@ -84,16 +84,16 @@ class UnstoredResultTest {
 
     @Test
     void not_sent_is_kept_too_so_that_no_look_up_is_needed() {
-        Fence fence = sentIntoAnOutage(order -> FakeProvider.silence(new NotSent("connection_refused")));
+        Fence fence = sentIntoAnOutage(send -> ScriptedGateway.silence(new NotSent("connection_refused")));
         line.refuseConnections(0);
         assertThat(worker.write(fence).refund().nextAction()).isEqualTo(SEND);
     }
 
-    private Fence sentIntoAnOutage(Function<CallOrder, ProviderResult> answer) {
+    private Fence sentIntoAnOutage(Function<SendRequest, ProviderResult> answer) {
         Fence fence = store.held();
-        provider.answersNext(order -> {
+        provider.answersNext(send -> {
             line.refuseConnections(Integer.MAX_VALUE);
-            return answer.apply(order);
+            return answer.apply(send);
         });
         worker.send(fence);
         assertThat(worker.call.unstoredResults()).isEqualTo(1);

@@ -33,7 +33,7 @@ final class Worker {
     private final AtomicLong nanos = new AtomicLong();
     private final Claims claims;
 
-    Worker(DataSource database, FakeProvider provider) {
+    Worker(DataSource database, ScriptedGateway provider) {
         Transactions transactions = new Transactions(database, news::add);
         FencedCalls calls =
                 new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
@@ -46,15 +46,15 @@ final class Worker {
                 new ProviderControls(transactions),
                 new EvidenceInbox(transactions),
                 nanos::get);
-        OrderSteps orders = new OrderSteps(
-                new OrderVerifier(Map.of(), true),
+        CallerSteps callerSteps = new CallerSteps(
+                new RequestVerifier(Map.of(), true),
                 new RefundRequests(
                         StoreFixture.intake(transactions, StoreFixture::contract),
                         new Payments(transactions),
                         new Registrations(transactions, new Providers(Map.of()))),
                 new Cancellations(transactions));
         activities = new RefundActivitiesImpl(
-                orders,
+                callerSteps,
                 claims,
                 StoreFixture.admissions(transactions, balances),
                 balances,

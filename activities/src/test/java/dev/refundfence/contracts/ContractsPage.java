@@ -147,8 +147,8 @@ public final class ContractsPage {
         all.put("connect-timeout", Durations.time(contract.httpLimits().connectTimeout()));
         all.put("read-timeout", Durations.time(contract.httpLimits().readTimeout()));
         all.put(
-                "calls-per-second",
-                BigDecimal.valueOf(contract.httpLimits().callsPerSecond())
+                "requests-per-second",
+                BigDecimal.valueOf(contract.httpLimits().requestsPerSecond())
                         .stripTrailingZeros()
                         .toPlainString());
         all.put("webhook-is-proof", contract.capabilities().webhookIsProof() ? "yes" : "no, a look-up must confirm it");

@@ -29,8 +29,8 @@ final class History {
     }
 
     /** An observation with only the fields that the rules read. */
-    static Observation observation(ProviderOutcome outcome, boolean verified) {
-        return new Observation(0, "lookup", null, outcome, outcome.namedRefundId(), verified);
+    static Observation observation(ProviderOutcome outcome, boolean isProof) {
+        return new Observation(0, "lookup", null, outcome, outcome.namedRefundId(), isProof);
     }
 
     List<Call> calls() {

@@ -85,7 +85,7 @@ final class DecisionTable {
         boolean isFinal =
                 !othersOpen || setting.contract().storesRefusals || !setting.keeps(Guard.DECLINED_LOOKS_FOR_OTHERS);
         Set<WriteDecision> possible = isFinal ? EnumSet.of(WriteDecision.FAIL) : lookUpOrReview();
-        // Any refusal may be temporary: go to review, or repeat the send that an operator ordered.
+        // Any refusal may be temporary: go to review, or repeat the send that an operator asked for.
         if (world.isRefusedForNow(setting)) {
             possible.add(WriteDecision.REVIEW);
             if (world.job.next == ClaimKind.SEND) {

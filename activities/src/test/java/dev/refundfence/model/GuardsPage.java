@@ -49,12 +49,12 @@ final class GuardsPage {
                 - Limits: two workers, three claims, two duplicate executions, two operator actions, one hint, two kinds of fault at a time.
                 - A failover that loses a confirmed COMMIT has [its own model](../explanation/failover.md#how-a-loss-is-noticed).
                 - Not modelled: a wrong account, pauses, [batches](../explanation/batches.md#guards), disputes, acceptance, forged messages,
-                  an amount that differs from the order, and a listing that never ends.
+                  an amount that differs from the refund request, and a listing that never ends.
                 - The look-ups of outflows, and money between keys, are left to `SimulatorTest` ([outflows.md](../explanation/outflows.md)).
                 - A look-up finds a refund by its key, except in the model of two refunds of one payment.
                 - Durations are not counted. A lease, a Retry-After and the time in which a claim may begin its call are either running or over.
                   A backoff or a polling interval may end at any time.
-                - A Retry-After runs from the write that reads it, at most until the refund closes or an operator orders a call.
+                - A Retry-After runs from the write that reads it, at most until the refund closes or an operator asks for a call.
                 - A worker that hangs without a claim is assumed to be stopped by its step's time limit.
                 - The queue and the rate limit only delay a claim. `AdmissionsTest` covers them.
                 - Progress is checked in a simple form: from the visited states, some path without further faults must lead to a closed refund

@@ -76,12 +76,12 @@ final class ManualSteps {
     private void act(World world, Choices<World> choices) {
         choices.fault(Fault.OPERATOR, () -> "the operator leaves without acting", next -> next.operator.reset());
         Operator operator = world.operator;
-        offer(world, Resolution.LOOK_UP_AGAIN, "orders: look up again", choices);
+        offer(world, Resolution.LOOK_UP_AGAIN, "decides: look up again", choices);
         if (operator.sawMoney) {
             offer(world, Resolution.CONFIRM_SUCCEEDED, "confirms: succeeded", choices);
         } else if (operator.sawNothing && operator.afterMaxInFlight) {
             offer(world, Resolution.CONFIRM_NOTHING_MOVED, "confirms: nothing moved", choices);
-            offer(world, Resolution.SEND_AGAIN, "orders: send again", choices);
+            offer(world, Resolution.SEND_AGAIN, "decides: send again", choices);
             offer(world, Resolution.PAID_ANOTHER_WAY, "records: paid another way", choices);
         }
     }

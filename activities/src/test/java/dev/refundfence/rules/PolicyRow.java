@@ -258,7 +258,7 @@ enum PolicyRow {
             """
             a turn                 | stopped 0 turn_taken, stopped 90000 turn_taken      | turn_taken   | total | 90001  | reschedule send 1.0s
             a capture              | stopped 0 not_captured, stopped 259000 not_captured | not_captured | total | 259100 | reschedule send 100.0s
-            a fault at the deadline | stopped 0 not_captured, send 259200 not_sent | not_sent | total | 259200 | reschedule send 2.0s
+            an error at the deadline | stopped 0 not_captured, send 259200 not_sent | not_sent | total | 259200 | reschedule send 2.0s
             an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
             """),
     NOT_SENT_NOT_CAPTURED(
@@ -338,10 +338,10 @@ enum PolicyRow {
     NOTHING_SENT_TOO_LONG(
             "NotFound, or no look-up exists",
             "no send is open, and our own workers have stalled for `unknown-for`",
-            "review internal_fault",
+            "review internal_error",
             """
-            limit reached                             | claim-send 0, look-up 60 not_found, claim-send 7200, look-up 7259 not_found | not_found | usual | 7260 | review internal_fault
-            limit reached where no look-up exists     | claim-send 0, claim-look-up 60, claim-send 61, claim-look-up 7200           | unknown   | blind | 7260 | review internal_fault
+            limit reached                             | claim-send 0, look-up 60 not_found, claim-send 7200, look-up 7259 not_found | not_found | usual | 7260 | review internal_error
+            limit reached where no look-up exists     | claim-send 0, claim-look-up 60, claim-send 61, claim-look-up 7200           | unknown   | blind | 7260 | review internal_error
             """),
     NOT_FOUND_UNCONFIRMED(
             "NotFound",

@@ -5,17 +5,17 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInWithoutKeys;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProviderWithoutKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 
-/** A merchant's account at the stand-in of a provider without keys, with the real adapter and contract, and a clock that stories move. */
+/** A merchant's account at the fake of a provider without keys, with the real adapter and contract, and a clock that stories move. */
 final class Account implements AutoCloseable {
 
     final String name;
-    final StandInWithoutKeys provider;
+    final FakeProviderWithoutKeys provider;
 
     /** Noon in Taipei. */
     volatile Instant now = Instant.parse("2027-01-04T04:00:00Z");
@@ -27,7 +27,7 @@ final class Account implements AutoCloseable {
     Account(String name) {
         this.name = name;
         try {
-            provider = (StandInWithoutKeys) StandIn.start(name);
+            provider = (FakeProviderWithoutKeys) FakeProvider.start(name);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,7 +1,7 @@
 package dev.refundfence.simulator;
 
 import dev.refundfence.provider.AccountTerms;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -9,7 +9,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.SendContext;
-import dev.refundfence.standin.StandInWithoutKeys;
+import dev.refundfence.fake.FakeProviderWithoutKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The network between a real adapter and its stand-in. It injects faults, and counts what the stand-in has carried out for each refund. */
+/** The network between a real adapter and its fake. It injects faults, and counts what the fake has carried out for each refund. */
 final class Line implements ProviderGateway {
 
     enum Fault {
@@ -53,11 +53,11 @@ final class Line implements ProviderGateway {
 
     private final ProviderGateway adapter;
     private ProviderContract contract;
-    private final StandInWithoutKeys provider;
+    private final FakeProviderWithoutKeys provider;
     private final Map<String, Integer> paid = new HashMap<>();
     private final List<Runnable> delayed = new ArrayList<>();
 
-    Line(ProviderGateway adapter, ProviderContract contract, StandInWithoutKeys provider) {
+    Line(ProviderGateway adapter, ProviderContract contract, FakeProviderWithoutKeys provider) {
         this.adapter = adapter;
         this.contract = contract;
         this.provider = provider;
@@ -83,15 +83,15 @@ final class Line implements ProviderGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder order, SendContext sending) {
+    public ProviderResult send(SendRequest send, SendContext sending) {
         sends.add(sending.begunAt());
         beforeSend.run();
         Fault fault = faults.get();
         if (fault == Fault.REQUEST_IS_DELAYED) {
-            delayed.add(() -> deliver(order, sending));
+            delayed.add(() -> deliver(send, sending));
         }
         boolean arrives = fault == Fault.NONE || fault == Fault.REPLY_IS_LOST || fault == Fault.KILL_AFTER_REPLY;
-        ProviderResult result = arrives ? deliver(order, sending) : SILENCE;
+        ProviderResult result = arrives ? deliver(send, sending) : SILENCE;
         afterSend.run();
         if (fault == Fault.KILL_BEFORE_REQUEST || fault == Fault.KILL_AFTER_REPLY) {
             throw new KilledException();
@@ -99,18 +99,18 @@ final class Line implements ProviderGateway {
         return fault == Fault.NONE ? result : SILENCE;
     }
 
-    private ProviderResult deliver(CallOrder order, SendContext sending) {
-        int before = provider.moved(order.providerPaymentId()).size();
-        ProviderResult result = adapter.send(order, sending);
+    private ProviderResult deliver(SendRequest send, SendContext sending) {
+        int before = provider.moved(send.providerPaymentId()).size();
+        ProviderResult result = adapter.send(send, sending);
         paid.merge(
-                order.key().operationKey().value(),
-                provider.moved(order.providerPaymentId()).size() - before,
+                send.key().operationKey().value(),
+                provider.moved(send.providerPaymentId()).size() - before,
                 Integer::sum);
         return result;
     }
 
     @Override
-    public ProviderResult send(CallOrder order) {
+    public ProviderResult send(SendRequest send) {
         throw new AssertionError("the application says when the send was begun");
     }
 
@@ -144,7 +144,7 @@ final class Line implements ProviderGateway {
     }
 
     @Override
-    public String render(CallOrder order) {
-        return adapter.render(order);
+    public String render(SendRequest send) {
+        return adapter.render(send);
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.simulator;
 
-import static dev.refundfence.standin.Webhook.hexHmac;
+import static dev.refundfence.fake.Webhook.hexHmac;
 
 import dev.refundfence.provider.Json;
 import dev.refundfence.simulator.Provider.Refusal;

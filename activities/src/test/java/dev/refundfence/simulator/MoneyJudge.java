@@ -49,7 +49,7 @@ final class MoneyJudge {
     void sendBegins(Request request, long cents) {
         String send = request.key + " of " + euros(cents);
         if (request.inKronur) {
-            broken("M2 a send begins in another currency than was ordered", send + " euros, ordered in krónur");
+            broken("M2 a send begins in another currency than was requested", send + " euros, requested in krónur");
         }
         if (request.awaitsApproval()) {
             broken("M2 a send begins without its approval", send);
@@ -92,7 +92,7 @@ final class MoneyJudge {
                 : disputes.stream().anyMatch(dispute -> dispute.isOpenDispute() && dispute.toldAt > 0);
     }
 
-    // The product must also count its own unanswered sends, as it ordered them, until a person decides on them.
+    // The product must also count its own unanswered sends, as it sent them, until a person decides on them.
     private static long knownPart(Payout payout) {
         if (payout.toldAt > 0) {
             return payout.cents;

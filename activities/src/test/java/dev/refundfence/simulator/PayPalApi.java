@@ -8,7 +8,7 @@ import dev.refundfence.simulator.Provider.Webhook;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Status;
 import dev.refundfence.simulator.Truth.Way;
-import dev.refundfence.standin.StandInPayPal;
+import dev.refundfence.fake.FakePayPal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -25,7 +25,7 @@ final class PayPalApi implements Api {
                 "account", "MERCHANT1/test",
                 "client-id", "simulator-client",
                 "client-secret", "simulator-secret",
-                "webhook-secrets", StandInPayPal.WEBHOOK_ID);
+                "webhook-secrets", FakePayPal.WEBHOOK_ID);
     }
 
     @Override
@@ -48,8 +48,8 @@ final class PayPalApi implements Api {
         if (path.equals("/v1/oauth2/token")) {
             return Response.ok("{\"access_token\":\"token\",\"expires_in\":86400}");
         }
-        if (path.equals(StandInPayPal.CERTIFICATE)) {
-            return Response.ok(StandInPayPal.KEY.certificate());
+        if (path.equals(FakePayPal.CERTIFICATE)) {
+            return Response.ok(FakePayPal.KEY.certificate());
         }
         if (method.equals("POST")) {
             return send(provider, Json.parse(body));
@@ -128,7 +128,7 @@ final class PayPalApi implements Api {
         String body = "{\"id\":\"WH-%d\",\"event_type\":\"%s\",\"resource\":%s}"
                 .formatted(webhook.number(), type, isDispute ? dispute(shown) : refund(shown));
         // The adapter checks the signature's time against the real clock.
-        var signed = StandInPayPal.signed(body, forged ? "ANOTHER" : StandInPayPal.WEBHOOK_ID, Instant.now());
+        var signed = FakePayPal.signed(body, forged ? "ANOTHER" : FakePayPal.WEBHOOK_ID, Instant.now());
         return new Message(signed.headers(), body);
     }
 

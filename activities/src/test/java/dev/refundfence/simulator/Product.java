@@ -13,8 +13,8 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.core.Caller;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -26,8 +26,8 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.PaymentRequest;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.rules.HoldReason;
@@ -86,13 +86,13 @@ import javax.sql.DataSource;
 class Product {
 
     static final String PROVIDER = "provider";
-    static final Scope SHOP = new Scope("shop");
+    static final Caller SHOP = new Caller("shop");
 
     // Every currency has the same limits in minor units.
     static final Map<String, Long> THRESHOLDS = inEachCurrency(Truth.THRESHOLD);
     static final DailyLimits LIMITS = new DailyLimits(Map.of(SHOP.value(), inEachCurrency(Truth.DAILY_LIMIT)));
 
-    private static final Scope STRANGER = new Scope("stranger");
+    private static final Caller STRANGER = new Caller("stranger");
     private static final String PAYMENT = "payment-";
     private static final Duration LEASE = Duration.ofSeconds(60);
     private static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
@@ -268,8 +268,8 @@ class Product {
                         return true;
                     }
                     if (method.getName().equals("send")) {
-                        CallOrder order = (CallOrder) arguments[0];
-                        wire.sendLeaves(order.key().operationKey().value(), order.providerPaymentId());
+                        SendRequest send = (SendRequest) arguments[0];
+                        wire.sendLeaves(send.key().operationKey().value(), send.providerPaymentId());
                     }
                     Object result;
                     try {
@@ -317,11 +317,11 @@ class Product {
         return answer instanceof RegisterAnswer.Refused refused ? refused.message() : null;
     }
 
-    private PaymentRequest request(Asker asker, Registration given, boolean inKronur) {
-        return new PaymentRequest(
-                scope(asker),
+    private ValidPaymentRequest request(Asker asker, Registration given, boolean inKronur) {
+        return new ValidPaymentRequest(
+                caller(asker),
                 given.payment() == null ? given.providersId() : paymentId(given.payment()),
-                new PaymentRequest.ProviderRef(PROVIDER, null, given.providersId()),
+                new ValidPaymentRequest.ProviderRef(PROVIDER, null, given.providersId()),
                 given.cents() == null ? null : money(inKronur, given.cents()),
                 given.history());
     }
@@ -334,12 +334,12 @@ class Product {
     /** {@code operator} is null if the caller asks, and {@code carried} if the request does not carry its payment. */
     Acceptance ask(Request request, String operator, Registration carried) {
         tick();
-        PaymentRequest payment = carried == null ? null : request(request.asker, carried, request.inKronur);
-        var asked = new RefundRequest(
+        ValidPaymentRequest payment = carried == null ? null : request(request.asker, carried, request.inKronur);
+        var asked = new ValidRefundRequest(
                 key(request),
                 payment == null ? paymentId(request.payment()) : payment.paymentId(),
                 money(request.inKronur, request.cents),
-                RefundRequest.Extras.NONE,
+                ValidRefundRequest.Extras.NONE,
                 payment);
         return switch (requests.accept(asked, operator)) {
             case AcceptAnswer.Refused refused ->
@@ -547,7 +547,7 @@ class Product {
     }
 
     static RefundKey key(Request request) {
-        return new RefundKey(scope(request.asker), new OperationKey(request.key));
+        return new RefundKey(caller(request.asker), new OperationKey(request.key));
     }
 
     static String paymentId(int payment) {
@@ -558,7 +558,7 @@ class Product {
         return Integer.parseInt(paymentId.substring(PAYMENT.length()));
     }
 
-    private static Scope scope(Asker asker) {
+    private static Caller caller(Asker asker) {
         return asker == Asker.STRANGER ? STRANGER : SHOP;
     }
 

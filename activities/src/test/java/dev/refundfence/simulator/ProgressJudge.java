@@ -239,10 +239,10 @@ final class ProgressJudge {
                         "payment " + open.payment()));
     }
 
-    /** The product has refused a decision until somebody orders a look-up. */
+    /** The product has refused a decision until somebody asks for a look-up. */
     void lookUpIsDemanded(Request request) {
         if (!request.metSilence && truth.failedOverAt == null) {
-            violations.add("P2 people must order a look-up that the product could make", request.key);
+            violations.add("P2 people must ask for a look-up that the product could make", request.key);
         }
     }
 

@@ -218,8 +218,8 @@ final class Provider {
         return faults.contains("no_funds") ? Refusal.NO_FUNDS : faults.contains("declined") ? Refusal.DECLINED : null;
     }
 
-    private Payout refund(Request request, String reference, long ordered, Set<String> faults, Refusal refusal) {
-        long cents = ordered + (faults.contains("pays_more") ? 2_500 : faults.contains("pays_less") ? -500 : 0);
+    private Payout refund(Request request, String reference, long requested, Set<String> faults, Refusal refusal) {
+        long cents = requested + (faults.contains("pays_more") ? 2_500 : faults.contains("pays_less") ? -500 : 0);
         Status status = refusal != null || faults.contains("fails")
                 ? Status.FAILED
                 : faults.contains("pending") ? Status.PENDING : Status.PAID;
@@ -227,7 +227,7 @@ final class Provider {
         payout.request = request;
         payout.reference = reference;
         payout.refusal = refusal;
-        if (cents != ordered) {
+        if (cents != requested) {
             truth.doubt(request.payment(), Doubt.ODD_ANSWER);
         }
         String verb = switch (status) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.ClaimAnswer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -138,7 +138,7 @@ class SimulatorTest {
             void call(ClaimAnswer claim) {
                 if (claim.refund().nextAction() == NextAction.SEND) {
                     RefundKey key = key(truth.requests.getFirst());
-                    Function<String, CallOrder> order = text -> new CallOrder(
+                    Function<String, SendRequest> send = text -> new SendRequest(
                             key,
                             PROVIDER,
                             story.contract().key().keyOf(key),
@@ -147,7 +147,7 @@ class SimulatorTest {
                             null,
                             text,
                             null);
-                    gateway.send(order.apply(gateway.render(order.apply(null))));
+                    gateway.send(send.apply(gateway.render(send.apply(null))));
                 }
                 super.call(claim);
             }

@@ -16,7 +16,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Rows;
 import dev.refundfence.store.StoreFixture;
@@ -98,15 +98,15 @@ final class Till {
     RegisterAnswer register(String id, String atProvider, Money captured) {
         return new Registrations(transactions, providers)
                 .register(
-                        new PaymentRequest(SHOP, id, new PaymentRequest.ProviderRef(account.name, null, atProvider), captured));
+                        new ValidPaymentRequest(SHOP, id, new ValidPaymentRequest.ProviderRef(account.name, null, atProvider), captured));
     }
 
     /** Registers the payment again, with its history. */
     RegisterAnswer declare(EarlierRefund... history) {
         tick();
-        var at = new PaymentRequest.ProviderRef(account.name, null, payment);
+        var at = new ValidPaymentRequest.ProviderRef(account.name, null, payment);
         return new Registrations(transactions, providers)
-                .register(new PaymentRequest(SHOP, PAYMENT, at, captured, List.of(history)));
+                .register(new ValidPaymentRequest(SHOP, PAYMENT, at, captured, List.of(history)));
     }
 
     private static Money dollars(long whole) {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.SendContext;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.standin.StandInWithoutKeys;
+import dev.refundfence.fake.FakeProviderWithoutKeys;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.review.Resolution;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays random stories of one payment at each provider without keys, and counts the money at its stand-in. The store, MySQL, the adapter
+ * Plays random stories of one payment at each provider without keys, and counts the money at its fake. The store, MySQL, the adapter
  * and the contract's times are real. Temporal is left out, and a killed worker is one whose step ends with an exception.
  */
 @Tag("service")
@@ -43,7 +43,7 @@ class WithoutKeysSimulatorTest {
 
     static List<String> providers() {
         String only = System.getProperty("simulator.provider");
-        return only == null ? StandInWithoutKeys.PROVIDERS : List.of(only);
+        return only == null ? FakeProviderWithoutKeys.PROVIDERS : List.of(only);
     }
 
     /** {@code unpaid}: booked although none of its requests was carried out. */
@@ -229,7 +229,7 @@ class WithoutKeysSimulatorTest {
         for (long amount : sale.refunds()) {
             var key = new RefundKey(
                     StoreFixture.SHOP, new OperationKey(count.refunds() + "-" + account.now.toEpochMilli()));
-            var blank = new CallOrder(
+            var blank = new SendRequest(
                     key,
                     account.name,
                     line.contract().key().keyOf(key),
@@ -238,10 +238,10 @@ class WithoutKeysSimulatorTest {
                     null,
                     null,
                     null);
-            var order = new CallOrder(
+            var send = new SendRequest(
                     key, account.name, blank.providerKey(), payment, blank.amount(), null, line.render(blank), null);
             int tries = 0;
-            while (tries < TRIES_OF_THE_LOOP && isUnanswered(line, order, new SendContext(account.now, tries))) {
+            while (tries < TRIES_OF_THE_LOOP && isUnanswered(line, send, new SendContext(account.now, tries))) {
                 tries++;
             }
             line.deliverDelayed();
@@ -251,9 +251,9 @@ class WithoutKeysSimulatorTest {
         return count;
     }
 
-    private static boolean isUnanswered(Line line, CallOrder order, SendContext sending) {
+    private static boolean isUnanswered(Line line, SendRequest send, SendContext sending) {
         try {
-            return line.send(order, sending).outcome() instanceof ProviderOutcome.Unknown;
+            return line.send(send, sending).outcome() instanceof ProviderOutcome.Unknown;
         } catch (Line.KilledException gone) {
             return true;
         }

@@ -11,7 +11,7 @@ import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.simulator.Line.Fault;
-import dev.refundfence.standin.StandInEcPay;
+import dev.refundfence.fake.FakeEcPay;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.evidence.Origin;
@@ -101,7 +101,7 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
     @Test
     void operators_can_vouch_for_a_gwsr_that_ecpay_does_not_confirm() {
         at("ecpay", false);
-        ((StandInEcPay) account.provider).hideCardDetails();
+        ((FakeEcPay) account.provider).hideCardDetails();
         refund("a", 300, ofHours(1));
         assertThat(till.state("a")).isEqualTo("payment_unsupported");
         assertThat(till.line.sends).isEmpty();

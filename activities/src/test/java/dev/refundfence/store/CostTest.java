@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.Folders;
@@ -62,7 +62,7 @@ class CostTest {
     @Test
     void one_refund_sends_the_documented_statements_to_the_server_and_the_driver_adds_none() throws IOException {
         assumeFalse(DatabaseServer.shared().isMariaDb(), "MariaDB has no server identity");
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         List<String> said = new ArrayList<>(saidBy(
                 "accept",
                 () -> far.acceptances.tryToAccept(

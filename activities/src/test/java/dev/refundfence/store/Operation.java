@@ -13,7 +13,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.payment.Payment;
@@ -113,7 +113,7 @@ enum Operation {
     }
 
     private static Question accept(StoreFixture store) {
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         return new Question(() -> store.rows.jobId(request.key()), asked -> asked.acceptances.accept(request));
     }
 
@@ -200,7 +200,7 @@ enum Operation {
         ProviderEvent event = new ProviderEvent(
                 "event-" + job,
                 new ProviderEvent.RefundRef(store.rows.job(job).getProviderKey(), null),
-                order -> says,
+                send -> says,
                 new Reply("OK", null, "{}"));
         var source = Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof);
         return new Question(job, asked -> new EvidenceInbox(asked.transactions).store(source, event));

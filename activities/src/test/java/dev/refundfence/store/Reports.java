@@ -30,7 +30,7 @@ public final class Reports {
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(null, told.providerRefundId()),
-                order -> told.outcome(),
+                send -> told.outcome(),
                 new Reply(told.status().word(), told.amount(), "{}"),
                 told);
         new EvidenceInbox(store.transactions).store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, proof), event);

@@ -158,9 +158,9 @@ public final class Rows {
                 .fetch(OUTFLOWS.ID));
     }
 
-    /** The scope and the id of each of the account's payments whose read is due. */
+    /** The caller and the id of each of the account's payments whose read is due. */
     public List<Map.Entry<String, String>> dueReads(String provider, String account) {
-        return transactions.read(sql -> sql.select(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
+        return transactions.read(sql -> sql.select(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID)
                 .from(PAYMENTS)
                 .where(PAYMENTS.PROVIDER.eq(provider), PAYMENTS.PROVIDER_ACCOUNT.eq(account))
                 .and(PAYMENTS.READ_DUE_AT.le(DatabaseClock.NOW))

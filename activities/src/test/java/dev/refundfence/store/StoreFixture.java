@@ -5,7 +5,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
@@ -25,7 +25,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
@@ -77,7 +77,7 @@ import org.jooq.DSLContext;
 
 /** A migrated schema, the store over it as the application's user, and shortcuts that bring refunds into a state. */
 public final class StoreFixture implements AutoCloseable {
-    public static final Scope SHOP = new Scope("shop");
+    public static final Caller SHOP = new Caller("shop");
     public static final String LEDGER = "ledger";
     public static final String ACCOUNT = "default";
     public static final ProviderContract CONTRACT = new ProviderContract(
@@ -245,13 +245,13 @@ public final class StoreFixture implements AutoCloseable {
         return id;
     }
 
-    public static RefundRequest request(String paymentId, long amountMinor) {
+    public static ValidRefundRequest request(String paymentId, long amountMinor) {
         return request("refund-" + NUMBER.incrementAndGet(), paymentId, new Money(amountMinor, "EUR"));
     }
 
-    public static RefundRequest request(String key, String paymentId, Money amount) {
-        return new RefundRequest(
-                new RefundKey(SHOP, new OperationKey(key)), paymentId, amount, RefundRequest.Extras.NONE);
+    public static ValidRefundRequest request(String key, String paymentId, Money amount) {
+        return new ValidRefundRequest(
+                new RefundKey(SHOP, new OperationKey(key)), paymentId, amount, ValidRefundRequest.Extras.NONE);
     }
 
     /** Accepts a refund of 15.00 EUR and returns its id. */
@@ -260,7 +260,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public long accepted(String paymentId) {
-        RefundRequest request = request(paymentId, 1_500);
+        ValidRefundRequest request = request(paymentId, 1_500);
         long jobId =
                 ((AcceptAnswer.Accepted) acceptances.accept(request)).refund().jobId();
         rows.remember(jobId, request.key());
@@ -270,10 +270,10 @@ public final class StoreFixture implements AutoCloseable {
     /** Adds copies of a refund to its queue, due after it and in the order of their ids. They reserve nothing. */
     public void queueCopiesOf(long jobId, int count) {
         rows.execute(
-                "INSERT INTO refund_jobs (scope, operation_key, request_hash, payment_id, provider, provider_account,"
+                "INSERT INTO refund_jobs (caller, operation_key, request_hash, payment_id, provider, provider_account,"
                         + " provider_key, amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, waits_for, waiting_since)"
                         + " WITH RECURSIVE number (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM number WHERE n < 199)"
-                        + " SELECT scope, CONCAT(operation_key, '-', a.n * 200 + b.n + 1), request_hash, payment_id, provider, provider_account,"
+                        + " SELECT caller, CONCAT(operation_key, '-', a.n * 200 + b.n + 1), request_hash, payment_id, provider, provider_account,"
                         + " UUID(), amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, waits_for, waiting_since"
                         + " FROM refund_jobs, number a, number b WHERE id = " + jobId + " AND a.n * 200 + b.n < "
                         + count
@@ -313,7 +313,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, order -> "request of " + order.providerKey());
+        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
     }
 
     /** Stores the provider's reply to this claim's call. */
@@ -398,13 +398,13 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** Stores a webhook that has the refund's key. Returns the observation's id. */
-    public long evidenceArrived(long jobId, ProviderOutcome outcome, boolean verified) {
+    public long evidenceArrived(long jobId, ProviderOutcome outcome, boolean isProof) {
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(rows.job(jobId).getProviderKey(), null),
-                order -> outcome,
+                send -> outcome,
                 new Reply(outcome.word(), null, "{}"));
-        var answer = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, verified), event);
+        var answer = new EvidenceInbox(transactions).store(Reports.webhooks(LEDGER, ACCOUNT, isProof), event);
         return ((EvidenceInbox.InboxAnswer.Matched) answer).observationId();
     }
 
@@ -466,8 +466,8 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** Computes the payment's balance and cases anew, as after a change of its rows. */
-    public static PaymentBooks recount(DSLContext sql, String scope, String paymentId) {
-        LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
+    public static PaymentBooks recount(DSLContext sql, String caller, String paymentId) {
+        LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
         payment.markForRecount();
         return payment.books();
     }

@@ -55,9 +55,9 @@ final class DatabaseCheck {
     void checkCountsMatchedRows() {
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.executeUpdate("INSERT INTO wallets (scope, account_id, currency, opening_minor, balance_minor)"
+            statement.executeUpdate("INSERT INTO wallets (caller, account_id, currency, opening_minor, balance_minor)"
                     + " VALUES ('', '', 'XXX', 0, 0)");
-            int matched = statement.executeUpdate("UPDATE wallets SET balance_minor = 0 WHERE scope = ''");
+            int matched = statement.executeUpdate("UPDATE wallets SET balance_minor = 0 WHERE caller = ''");
             connection.rollback();
             if (matched != 1) {
                 throw refused("counts changed rows instead of matched ones; is there a proxy in front of it?", null);

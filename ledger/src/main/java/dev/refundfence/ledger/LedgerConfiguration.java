@@ -1,7 +1,7 @@
 package dev.refundfence.ledger;
 
 import dev.refundfence.http.ApiDocument;
-import dev.refundfence.http.ClientLimits;
+import dev.refundfence.http.CallerRequestLimits;
 import dev.refundfence.http.ErrorPage;
 import dev.refundfence.http.HeaderLimitFilter;
 import dev.refundfence.http.NoncePruning;
@@ -57,7 +57,7 @@ class LedgerConfiguration implements WebMvcConfigurer {
                 new RequestAuthenticator(
                         settings.verifier(),
                         nonces::tryRecord,
-                        ClientLimits.UNLIMITED,
+                        CallerRequestLimits.UNLIMITED,
                         clock,
                         RequestAuthenticator.BearerKeyResolver.NONE));
     }
@@ -78,8 +78,8 @@ class LedgerConfiguration implements WebMvcConfigurer {
     Relays relays(LedgerProperties.Validated settings, WebhookEvents events, WebhookSender sender) {
         return new Relays(
                 settings.webhooks().entrySet().stream()
-                        .map(client ->
-                                new Relay(client.getKey(), client.getValue(), events.forCaller(client.getKey()), sender))
+                        .map(caller ->
+                                new Relay(caller.getKey(), caller.getValue(), events.forCaller(caller.getKey()), sender))
                         .toList(),
                 events::prune);
     }

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger;
 
 import dev.refundfence.http.webhook.Webhook;
-import dev.refundfence.signature.ClientSecrets;
+import dev.refundfence.signature.CallerSecrets;
 import dev.refundfence.signature.SignatureVerifier;
 import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.signature.WebhookSecret;
@@ -17,37 +17,37 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The ledger's clients and the signature window.
+ * The ledger's callers and the signature window.
  *
- * @param clients by scope
+ * @param callers by name
  * @param signatureWindow how far a signature's time may be from ours, in both directions
  */
 @ConfigurationProperties("ledger")
 record LedgerProperties(
-        @DefaultValue Map<String, Client> clients,
+        @DefaultValue Map<String, CallerSettings> callers,
         @DefaultValue("300s") Duration signatureWindow) {
 
     /**
-     * One client.
+     * One caller.
      *
-     * @param secrets Required. The secret that the client signs with, or two during a rotation. Each has at least 32
+     * @param secrets Required. The secret that the caller signs with, or two during a rotation. Each has at least 32
      *     bytes.
-     * @param webhook null if the client has none
+     * @param webhook null if the caller has none
      */
-    record Client(
+    record CallerSettings(
             @DefaultValue List<String> secrets, @Nullable Hook webhook) {
 
         /** Omits the secrets, so that logging the record cannot leak them. */
         @Override
         public String toString() {
-            return "Client[" + secrets.size() + " secrets, webhook=" + webhook + "]";
+            return "CallerSettings[" + secrets.size() + " secrets, webhook=" + webhook + "]";
         }
     }
 
     /**
-     * A client's webhook.
+     * A caller's webhook.
      *
-     * @param url Where the client's webhooks are sent. Without it, none are sent.
+     * @param url Where the caller's webhooks are sent. Without it, none are sent.
      * @param secret Required with an address. It signs the webhooks: {@code whsec_} and the base64 of 24 to 64 random
      *     bytes.
      */
@@ -69,7 +69,7 @@ record LedgerProperties(
     /**
      * The validated settings.
      *
-     * @param webhooks by scope, of those clients that have one
+     * @param webhooks by name, of those callers that have one
      */
     record Validated(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
 
@@ -81,14 +81,14 @@ record LedgerProperties(
     Validated validate() {
         List<String> errors = new ArrayList<>();
         Map<String, List<SigningSecret>> secrets = new TreeMap<>();
-        if (clients.isEmpty()) {
-            errors.add("ledger.clients is empty, so nobody could call");
+        if (callers.isEmpty()) {
+            errors.add("ledger.callers is empty, so nobody could call");
         }
         if (!signatureWindow.isPositive()) {
             errors.add("ledger.signature-window must be longer than zero, for example 300s");
         }
-        clients.forEach((scope, client) ->
-                secrets.put(scope, ClientSecrets.read("ledger.clients", scope, client.secrets(), errors)));
+        callers.forEach((caller, callerSettings) ->
+                secrets.put(caller, CallerSecrets.read("ledger.callers", caller, callerSettings.secrets(), errors)));
         Map<String, Webhook> webhooks = webhooks(errors);
         if (!errors.isEmpty()) {
             throw LedgerStartException.settings(String.join("; ", errors));
@@ -98,13 +98,13 @@ record LedgerProperties(
 
     private Map<String, Webhook> webhooks(List<String> errors) {
         Map<String, Webhook> webhooks = new TreeMap<>();
-        clients.forEach((scope, client) -> {
-            if (client.webhook() != null && client.webhook().isSet()) {
-                String key = "ledger.clients." + scope + ".webhook";
-                URI address = parseOrReport(key + ".url", client.webhook().url(), Webhook::address, errors);
-                byte[] secret = parseOrReport(key + ".secret", client.webhook().secret(), WebhookSecret::decode, errors);
+        callers.forEach((caller, callerSettings) -> {
+            if (callerSettings.webhook() != null && callerSettings.webhook().isSet()) {
+                String key = "ledger.callers." + caller + ".webhook";
+                URI address = parseOrReport(key + ".url", callerSettings.webhook().url(), Webhook::address, errors);
+                byte[] secret = parseOrReport(key + ".secret", callerSettings.webhook().secret(), WebhookSecret::decode, errors);
                 if (address != null && secret != null) {
-                    webhooks.put(scope, Webhook.of(address, secret));
+                    webhooks.put(caller, Webhook.of(address, secret));
                 }
             }
         });

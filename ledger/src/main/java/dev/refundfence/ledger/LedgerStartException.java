@@ -12,8 +12,8 @@ public final class LedgerStartException extends RuntimeException {
 
     static final String DATABASE_FIX = "Start MySQL 8.4 or newer (or MariaDB 11.4 or newer), or point the ledger at one:"
             + " LEDGER_DB_URL=jdbc:mysql://host:port/schema, LEDGER_DB_USER, LEDGER_DB_PASSWORD.";
-    private static final String SETTINGS_FIX = "Give each client a secret that it shares with the ledger, for a client"
-            + " named shop: LEDGER_CLIENTS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
+    private static final String SETTINGS_FIX = "Give each caller a secret that it shares with the ledger, for a caller"
+            + " named shop: LEDGER_CALLERS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
 
     /**
      * The exit status for an unavailable service. It is not passed to Spring, which would publish it to a closed context and print a

@@ -15,7 +15,7 @@ final class VerifyCommand {
     /** Returns the exit status: 0 the books are correct, 1 they differ, 3 the database is unavailable. */
     static int run(String[] arguments, PrintStream out) {
         try (ConfigurableApplicationContext context = LedgerApplication.builder(WebApplicationType.NONE)
-                // Lazy, so that the service's beans are not created and no clients need to be configured.
+                // Lazy, so that the service's beans are not created and no callers need to be configured.
                 .properties(
                         "spring.flyway.enabled=false",
                         "spring.main.lazy-initialization=true",

@@ -2,7 +2,7 @@ package dev.refundfence.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.ledger.LedgerProperties.Client;
+import dev.refundfence.ledger.LedgerProperties.CallerSettings;
 import dev.refundfence.ledger.LedgerProperties.Hook;
 import java.time.Duration;
 import java.util.List;
@@ -13,8 +13,8 @@ class LedgerPropertiesTest {
 
     @Test
     void settings_are_printed_without_their_secrets() {
-        Client client = new Client(List.of("hidden-1", "hidden-2"), new Hook("http://hidden@h/hook", "whsec_hidden"));
-        LedgerProperties settings = new LedgerProperties(Map.of("shop", client), Duration.ofMinutes(5));
+        CallerSettings caller = new CallerSettings(List.of("hidden-1", "hidden-2"), new Hook("http://hidden@h/hook", "whsec_hidden"));
+        LedgerProperties settings = new LedgerProperties(Map.of("shop", caller), Duration.ofMinutes(5));
         assertThat(settings.toString()).contains("shop", "2 secrets").doesNotContain("hidden");
     }
 }

@@ -17,7 +17,7 @@ class NoncePruningTest {
 
     private final TestLedger ledger = TestLedger.shared();
     private final SeenNonces nonces = new SeenNonces(ledger.transactions());
-    private final String client = TestLedger.freshScope();
+    private final String caller = TestLedger.unconfiguredCaller();
 
     /** A signature dated a whole window ahead is valid for two windows; the minute covers clock skew. */
     @Test
@@ -25,8 +25,8 @@ class NoncePruningTest {
         seen("needed", 610);
         seen("useless", 665);
         new NoncePruning(nonces, Duration.ofMinutes(5)).prune();
-        assertThat(nonces.tryRecord(client, "/p", "needed")).isFalse();
-        assertThat(nonces.tryRecord(client, "/p", "useless")).isTrue();
+        assertThat(nonces.tryRecord(caller, "/p", "needed")).isFalse();
+        assertThat(nonces.tryRecord(caller, "/p", "useless")).isTrue();
     }
 
     @Test
@@ -41,7 +41,7 @@ class NoncePruningTest {
     private void seen(String nonce, int secondsAgo) throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement()) {
-            statement.execute("INSERT INTO request_nonces VALUES ('" + client + "', '/p', '" + nonce
+            statement.execute("INSERT INTO request_nonces VALUES ('" + caller + "', '/p', '" + nonce
                     + "', UTC_TIMESTAMP(6) - INTERVAL " + secondsAgo + " SECOND)");
             session.commit();
         }

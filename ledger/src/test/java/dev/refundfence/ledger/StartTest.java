@@ -3,7 +3,7 @@ package dev.refundfence.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import java.io.ByteArrayOutputStream;
@@ -28,17 +28,17 @@ class StartTest {
     void health_and_readiness_name_the_database_on_the_management_port() {
         TestLedger ledger = TestLedger.shared();
         assertThat(health(ledger, "/actuator/health").text("status")).isEqualTo("UP");
-        Caller.Reply readiness = health(ledger, "/actuator/health/readiness");
+        LedgerClient.Reply readiness = health(ledger, "/actuator/health/readiness");
         assertThat(readiness.text("status")).isEqualTo("UP");
         assertThat(readiness.body().path("components").has("db")).isTrue();
-        assertThat(Caller.fresh(ledger).get("/actuator/health").status()).isEqualTo(404);
+        assertThat(LedgerClient.fresh(ledger).get("/actuator/health").status()).isEqualTo(404);
     }
 
     @Test
     void database_that_is_not_there_is_named_without_its_password() {
         assertThatThrownBy(() -> LedgerApplication.start(
                         "--LEDGER_DB_URL=jdbc:mysql://root:hidden@127.0.0.1:9/books?password=hidden",
-                        "--ledger.clients.shop.secrets=" + "s".repeat(32),
+                        "--ledger.callers.shop.secrets=" + "s".repeat(32),
                         "--server.port=0",
                         "--management.server.port=0",
                         "--logging.level.root=off"))
@@ -50,13 +50,13 @@ class StartTest {
     @Test
     void settings_by_which_nobody_or_anybody_could_call_are_refused_all_at_once() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
-        assertThatThrownBy(() -> check("--ledger.clients.shop.secrets="))
+        assertThatThrownBy(() -> check("--ledger.callers.shop.secrets="))
                 .isInstanceOf(LedgerStartException.class)
-                .hasMessageContaining("ledger.clients.shop.secrets must be one");
+                .hasMessageContaining("ledger.callers.shop.secrets must be one");
         assertThatThrownBy(() -> TestLedger.start(
                         schema,
-                        "--ledger.clients.shop.secrets=tooshort",
-                        "--ledger.clients.Shop.secrets=" + "s".repeat(32),
+                        "--ledger.callers.shop.secrets=tooshort",
+                        "--ledger.callers.Shop.secrets=" + "s".repeat(32),
                         "--ledger.signature-window=0s"))
                 .isInstanceOf(LedgerStartException.class)
                 .hasMessageContaining("at least 32 bytes, this one has 8")
@@ -68,18 +68,18 @@ class StartTest {
     @Test
     void webhook_that_is_half_given_or_malformed_is_refused_with_the_rest_and_without_its_secret() {
         assertThatThrownBy(() -> check(
-                        "--ledger.clients.a.secrets=tooshort",
-                        "--ledger.clients.a.webhook.url=http://shop/hook",
-                        "--ledger.clients.b.secrets=" + "s".repeat(32),
-                        "--ledger.clients.b.webhook.secret=whsec_c2VjcmV0",
-                        "--ledger.clients.c.secrets=" + "s".repeat(32),
-                        "--ledger.clients.c.webhook.url="))
+                        "--ledger.callers.a.secrets=tooshort",
+                        "--ledger.callers.a.webhook.url=http://shop/hook",
+                        "--ledger.callers.b.secrets=" + "s".repeat(32),
+                        "--ledger.callers.b.webhook.secret=whsec_c2VjcmV0",
+                        "--ledger.callers.c.secrets=" + "s".repeat(32),
+                        "--ledger.callers.c.webhook.url="))
                 .isInstanceOf(LedgerStartException.class)
-                .hasMessageContaining("ledger.clients.a.secrets: a signing")
-                .hasMessageContaining("ledger.clients.a.webhook.secret must be whsec_")
-                .hasMessageContaining("ledger.clients.b.webhook.url must be an http")
-                .hasMessageContaining("ledger.clients.b.webhook.secret must be whsec_")
-                .hasMessageNotContaining("clients.c")
+                .hasMessageContaining("ledger.callers.a.secrets: a signing")
+                .hasMessageContaining("ledger.callers.a.webhook.secret must be whsec_")
+                .hasMessageContaining("ledger.callers.b.webhook.url must be an http")
+                .hasMessageContaining("ledger.callers.b.webhook.secret must be whsec_")
+                .hasMessageNotContaining("callers.c")
                 .hasMessageNotContaining("c2VjcmV0");
     }
 
@@ -119,7 +119,7 @@ class StartTest {
     void verify_ends_with_0_when_the_books_are_right_and_1_when_not() throws SQLException {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         try (TestLedger ledger = TestLedger.start(schema)) {
-            Caller caller = Caller.withWallet(ledger, 1000);
+            LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
             caller.debit("pay-1", 300);
             assertThat(verify(schema)).isEqualTo("differences: 0\nexit 0\n");
             try (Connection session = ledger.session();
@@ -128,7 +128,7 @@ class StartTest {
                 session.commit();
             }
             assertThat(verify(schema))
-                    .isEqualTo("balance_minor of a wallet: " + caller.scope()
+                    .isEqualTo("balance_minor of a wallet: " + caller.caller()
                             + "/w says 701, the entries say 700\ndifferences: 1\nexit 1\n");
         }
     }
@@ -157,7 +157,7 @@ class StartTest {
         return printed.toString(StandardCharsets.UTF_8) + "exit " + exit + "\n";
     }
 
-    private static Caller.Reply health(TestLedger ledger, String path) {
-        return Caller.send(HttpRequest.newBuilder(ledger.managementAt(path)));
+    private static LedgerClient.Reply health(TestLedger ledger, String path) {
+        return LedgerClient.send(HttpRequest.newBuilder(ledger.managementAt(path)));
     }
 }

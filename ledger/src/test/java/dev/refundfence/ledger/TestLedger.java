@@ -20,18 +20,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A ledger that runs in this JVM on a real server and ports of its own. Tests share it, each with a scope of its own. */
+/** A ledger that runs in this JVM on a real server and ports of its own. Tests share it, each as a caller of its own. */
 public final class TestLedger implements Addressed, AutoCloseable {
 
-    /** The secret of every test client; only the scope separates them. */
+    /** The secret of every test caller; only the name separates them. */
     public static final String SECRET = "the secret of all callers in tests";
 
-    // More than any ledger has callers in tests. Spring's time to bind clients grows with the square of their number.
-    private static final int CLIENTS = 120;
+    // More than any ledger has callers in tests. Spring's time to bind callers grows with the square of their number.
+    private static final int CALLERS = 120;
 
-    private static final AtomicLong SCOPES = new AtomicLong();
+    private static final AtomicLong UNCONFIGURED = new AtomicLong();
 
-    private final AtomicLong clients = new AtomicLong();
+    private final AtomicLong callers = new AtomicLong();
     private final SchemaAccess schema;
     private final ConfigurableApplicationContext context;
 
@@ -48,24 +48,24 @@ public final class TestLedger implements Addressed, AutoCloseable {
     public static TestLedger start(SchemaAccess schema, String... settings) {
         // Given twice, a setting would become a list.
         List<String> all = new ArrayList<>(List.of(settings));
-        clients(all);
+        callers(all);
         settings(schema).stream()
                 .filter(usual -> all.stream().noneMatch(given -> given.startsWith(usual.replaceFirst("=.*", "="))))
                 .forEach(all::add);
         return new TestLedger(schema, LedgerApplication.start(all.toArray(String[]::new)));
     }
 
-    private static void clients(List<String> settings) {
-        if (settings.stream().noneMatch(setting -> setting.startsWith("--ledger.clients"))) {
-            IntStream.rangeClosed(1, CLIENTS)
-                    .mapToObj(i -> "--ledger.clients.client-" + i + ".secrets=" + SECRET)
+    private static void callers(List<String> settings) {
+        if (settings.stream().noneMatch(setting -> setting.startsWith("--ledger.callers"))) {
+            IntStream.rangeClosed(1, CALLERS)
+                    .mapToObj(i -> "--ledger.callers.caller-" + i + ".secrets=" + SECRET)
                     .forEach(settings::add);
         }
     }
 
     /** Signs as that caller. */
-    public static Signer signer(String scope) {
-        return new Signer(scope, SigningSecret.of(SECRET));
+    public static Signer signer(String caller) {
+        return new Signer(caller, SigningSecret.of(SECRET));
     }
 
     /** The settings for a ledger on this schema, without the second web server for management. */
@@ -79,18 +79,18 @@ public final class TestLedger implements Addressed, AutoCloseable {
                 "--logging.level.root=warn");
     }
 
-    /** A client of this ledger that no other test uses. */
-    public String freshClient() {
-        long number = clients.incrementAndGet();
-        if (number > CLIENTS) {
-            throw new IllegalStateException("all clients are in use: raise TestLedger.CLIENTS");
+    /** A caller of this ledger that no other test uses. */
+    public String freshCaller() {
+        long number = callers.incrementAndGet();
+        if (number > CALLERS) {
+            throw new IllegalStateException("all callers are in use: raise TestLedger.CALLERS");
         }
-        return "client-" + number;
+        return "caller-" + number;
     }
 
-    /** A scope that no other test uses, for tests that need no HTTP. */
-    public static String freshScope() {
-        return "scope-" + SCOPES.incrementAndGet();
+    /** A caller name that no other test uses, for tests that need no HTTP. */
+    public static String unconfiguredCaller() {
+        return "unconfigured-" + UNCONFIGURED.incrementAndGet();
     }
 
     public SchemaAccess schema() {

@@ -45,10 +45,10 @@ public final class BatchApi {
     }
 
     /** Stores the file. Responds with 201 for a new batch, or 200 if the caller has a batch with the same bytes. */
-    public ResponseEntity<BatchResponse> upload(Actor actor, String scope, @Nullable String name, InputStream bytes)
+    public ResponseEntity<BatchResponse> upload(Actor actor, String caller, @Nullable String name, InputStream bytes)
             throws IOException {
         try {
-            BatchUploads.Uploaded uploaded = files.upload(scope, actor.operator(), name == null ? "" : name, bytes);
+            BatchUploads.Uploaded uploaded = files.upload(caller, actor.operator(), name == null ? "" : name, bytes);
             BatchResponse batch = describe(actor, uploaded.batch());
             String list = actor.operator() == null ? "/v1/batches/" : "/operator/v1/batches/";
             return uploaded.isNew() ? Created.at(list + batch.id()).body(batch) : ResponseEntity.ok(batch);
@@ -63,7 +63,7 @@ public final class BatchApi {
 
     public BatchPage list(Actor actor, @Nullable String limit, @Nullable String cursor) {
         int size = parseLimit(limit);
-        List<Batch> page = batches.list(actor.scope(), cursor == null ? null : Long.valueOf(parseCursor(cursor)), size);
+        List<Batch> page = batches.list(actor.caller(), cursor == null ? null : Long.valueOf(parseCursor(cursor)), size);
         return new BatchPage(
                 page.stream()
                         .map(batch -> BatchResponse.of(batch, actor.operator() != null, null, null))
@@ -112,7 +112,7 @@ public final class BatchApi {
 
     private Batch find(Actor actor, String id) {
         return batches.find(parseId(id))
-                .filter(batch -> actor.operator() != null || batch.scope().equals(actor.scope()))
+                .filter(batch -> actor.operator() != null || batch.caller().equals(actor.caller()))
                 .orElseThrow(() -> notFound(id));
     }
 

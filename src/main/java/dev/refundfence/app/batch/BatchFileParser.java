@@ -4,17 +4,17 @@ import dev.refundfence.app.text.AmountParser;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.TextFiles;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.batch.BatchLine;
 import dev.refundfence.store.batch.BatchUploads;
-import dev.refundfence.workflow.contract.PaymentOrder;
-import dev.refundfence.workflow.contract.PaymentOrders;
-import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.PaymentRequest;
+import dev.refundfence.workflow.contract.PaymentRequestValidator;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -40,14 +40,14 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private static final Pattern WHOLE = Pattern.compile("\\d{1,16}");
 
     private final CsvFile csv;
-    private final Scope scope;
+    private final Caller caller;
     private final List<String> header;
     private @Nullable CsvRow nextRow;
     private int lines;
 
-    BatchFileParser(CsvFile csv, Scope scope) {
+    BatchFileParser(CsvFile csv, Caller caller) {
         this.csv = csv;
-        this.scope = scope;
+        this.caller = caller;
         header = csv.header().stream()
                 .filter(name -> !RESULT_COLUMNS.contains(name))
                 .toList();
@@ -187,9 +187,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
             throw new InvalidValueException(LineError.PAYMENT_INVALID, "payment_id must be " + OperationKey.RULE);
         }
         String reason = row.optional("reason");
-        if (reason != null && reason.length() > RefundOrders.MAX_REASON) {
+        if (reason != null && reason.length() > RefundRequestValidator.MAX_REASON) {
             throw new InvalidValueException(
-                    LineError.REASON_TOO_LONG, "reason must have at most " + RefundOrders.MAX_REASON + " characters");
+                    LineError.REASON_TOO_LONG, "reason must have at most " + RefundRequestValidator.MAX_REASON + " characters");
         }
         Map<String, String> metadata = new HashMap<>();
         header.stream()
@@ -207,7 +207,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     /** The payment that the line asks to register; null if its provider and captured columns are all empty. */
-    private @Nullable PaymentRequest payment(CsvRow row, String paymentId) throws InvalidValueException {
+    private @Nullable ValidPaymentRequest payment(CsvRow row, String paymentId) throws InvalidValueException {
         Money captured = row.optional(amountColumn("captured")) == null ? null : money(row, amountColumn("captured"));
         String account = row.optional("provider_account");
         if (captured == null
@@ -216,8 +216,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 && row.optional("provider_payment_id") == null) {
             return null;
         }
-        var order = new PaymentOrder(
-                scope.value(),
+        var request = new PaymentRequest(
+                caller.value(),
                 paymentId,
                 row.text("provider").toLowerCase(Locale.ROOT),
                 account,
@@ -226,11 +226,11 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 captured == null ? null : captured.currency(),
                 null,
                 null);
-        PaymentOrders.ParseResult parsed = PaymentOrders.parse(order);
-        if (parsed instanceof PaymentOrders.Refused wrong) {
+        PaymentRequestValidator.ParseResult parsed = PaymentRequestValidator.parse(request);
+        if (parsed instanceof PaymentRequestValidator.Refused wrong) {
             throw new InvalidValueException(LineError.PAYMENT_INVALID, wrong.message());
         }
-        return ((PaymentOrders.Parsed) parsed).request();
+        return ((PaymentRequestValidator.Parsed) parsed).request();
     }
 
     private static String currency(CsvRow row) throws InvalidValueException {

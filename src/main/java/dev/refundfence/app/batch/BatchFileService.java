@@ -3,7 +3,7 @@ package dev.refundfence.app.batch;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.upload.UploadedFile;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.http.ProblemException;
@@ -33,13 +33,13 @@ public final class BatchFileService {
     private final BatchUploads uploads;
     private final BatchReports reports;
     private final Bulkhead bulkhead;
-    private final Set<String> scopes;
+    private final Set<String> callers;
 
     BatchFileService(BatchUploads uploads, BatchReports reports, Bulkhead bulkhead, RefundsProperties properties) {
         this.uploads = uploads;
         this.reports = reports;
         this.bulkhead = bulkhead;
-        scopes = properties.clients().keySet();
+        callers = properties.callers().keySet();
     }
 
     /**
@@ -53,13 +53,13 @@ public final class BatchFileService {
      *     bytes break off or exceed {@link #MAX_BYTES}
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public BatchUploads.Uploaded upload(String scope, @Nullable String operator, String name, InputStream bytes)
+    public BatchUploads.Uploaded upload(String caller, @Nullable String operator, String name, InputStream bytes)
             throws IOException {
         // An operator could otherwise name a made-up caller, which would have no daily limit.
-        if (!scopes.contains(scope)) {
-            throw new ProblemException(BatchProblem.SCOPE_UNKNOWN, "scope must name a caller of refunds.clients");
+        if (!callers.contains(caller)) {
+            throw new ProblemException(BatchProblem.CALLER_UNKNOWN, "caller must be one of refunds.callers");
         }
-        var uploader = operator == null ? Bulkhead.Principal.caller(scope) : Bulkhead.Principal.operator(operator);
+        var uploader = operator == null ? Bulkhead.Principal.caller(caller) : Bulkhead.Principal.operator(operator);
         Bulkhead.Permit permit = bulkhead.acquire(uploader, Bulkhead.Work.FILE);
         try (permit) {
             if (!uploadSlots.tryAcquire()) {
@@ -69,24 +69,24 @@ public final class BatchFileService {
                         Bulkhead.RETRY_AFTER);
             }
             try {
-                return store(scope, operator, name, bytes);
+                return store(caller, operator, name, bytes);
             } finally {
                 uploadSlots.release();
             }
         }
     }
 
-    private BatchUploads.Uploaded store(String scope, @Nullable String operator, String name, InputStream bytes)
+    private BatchUploads.Uploaded store(String caller, @Nullable String operator, String name, InputStream bytes)
             throws IOException {
         try (UploadedFile upload = new UploadedFile()) {
             String sha256 = upload.receive(bytes, MAX_BYTES);
             try (CsvFile csv = open(upload)) {
-                new BatchFileParser(csv, new Scope(scope)).forEachRemaining(line -> {});
+                new BatchFileParser(csv, new Caller(caller)).forEachRemaining(line -> {});
             }
             try (CsvFile csv = open(upload)) {
-                BatchFileParser lines = new BatchFileParser(csv, new Scope(scope));
+                BatchFileParser lines = new BatchFileParser(csv, new Caller(caller));
                 var file =
-                        new BatchUploads.FileInfo(new Scope(scope), operator, name, lines.header(), "" + csv.delimiter());
+                        new BatchUploads.FileInfo(new Caller(caller), operator, name, lines.header(), "" + csv.delimiter());
                 return uploads.upload(file, lines, sha256);
             }
         }

@@ -24,8 +24,8 @@ public enum BatchProblem implements ProblemCode {
     FILE_CUT_OFF(422, "File cut off"),
     /** The file has more than 1,000,000 lines. Split it. */
     TOO_MANY_LINES(422, "Too many lines"),
-    /** An operator's upload names a caller that is not configured. Fix {@code scope}. */
-    SCOPE_UNKNOWN(422, "Caller unknown"),
+    /** An operator's upload names a caller that is not configured. Fix {@code caller}. */
+    CALLER_UNKNOWN(422, "Caller unknown"),
     /** Only an operator, or one with another role, may do this. Ask the person whom {@code detail} names. */
     NOT_ALLOWED(403, "Not allowed"),
     /** You have uploaded this batch yourself. Another operator must approve it. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A batch: one uploaded file of refunds.
  *
  * @param id Its number.
- * @param scope The caller whose refunds these are.
+ * @param caller The caller whose refunds these are.
  * @param name The file's name, as it was uploaded.
  * @param state One of {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} and
  *     {@code cancelled}.
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BatchResponse(
         long id,
-        String scope,
+        String caller,
         String name,
         String state,
         @Nullable String pause,
@@ -180,7 +180,7 @@ public record BatchResponse(
         boolean mayQuoteOperator = batch.pause() == Batch.PauseReason.OPERATOR || batch.state() == Batch.State.CANCELLED;
         return new BatchResponse(
                 batch.id(),
-                batch.scope().value(),
+                batch.caller().value(),
                 batch.name(),
                 batch.state().word(),
                 batch.pause() == null ? null : batch.pause().word(),

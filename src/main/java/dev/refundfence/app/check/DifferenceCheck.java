@@ -109,7 +109,7 @@ public final class DifferenceCheck {
                     : captured;
             progress.accept("refunding " + amount);
             ProviderOutcome outcome =
-                    gateway.send(ProviderCheck.order(gateway, subject, amount)).outcome();
+                    gateway.send(ProviderCheck.sendRequest(gateway, subject, amount)).outcome();
             if (outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending) {
                 awaitHigherTotal(before, amount);
             } else {

@@ -9,8 +9,8 @@ import dev.refundfence.app.check.Finding.Verdict;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.core.Caller;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -84,11 +84,11 @@ public final class ProviderCheck {
      */
     public List<Finding> run(@Nullable WebhookListener listener) throws InterruptedException {
         Money smallest = readPayment();
-        CallOrder first = smallest == null ? null : order(smallest, 1);
+        SendRequest first = smallest == null ? null : sendRequest(smallest, 1);
         String id = first == null ? null : sendFirst(first);
         if (first != null && smallest != null && id != null) {
             checkResend(first, id);
-            CallOrder second = order(smallest, 2);
+            SendRequest second = sendRequest(smallest, 2);
             checkLostReply(second);
             checkLookUpById(id);
             awaitWebhook(listener, first, id);
@@ -141,16 +141,16 @@ public final class ProviderCheck {
                 .longValueExact();
     }
 
-    private CallOrder order(Money smallest, int number) {
+    private SendRequest sendRequest(Money smallest, int number) {
         long minor = smallest.minor() + (number - 1) * smallestAmountMinor(contract, smallest.currency());
-        return order(gateway, subject, new Money(minor, smallest.currency()));
+        return sendRequest(gateway, subject, new Money(minor, smallest.currency()));
     }
 
     /** Builds a send request under a new random key, with the provider's request body already rendered. */
-    static CallOrder order(ProviderGateway gateway, PaymentUnderTest subject, Money amount) {
+    static SendRequest sendRequest(ProviderGateway gateway, PaymentUnderTest subject, Money amount) {
         var key = new RefundKey(
-                new Scope("provider-check"), new OperationKey(UUID.randomUUID().toString()));
-        Function<@Nullable String, CallOrder> withRenderedRequest = request -> new CallOrder(
+                new Caller("provider-check"), new OperationKey(UUID.randomUUID().toString()));
+        Function<@Nullable String, SendRequest> withRenderedRequest = request -> new SendRequest(
                 key,
                 subject.provider(),
                 gateway.contract().key().keyOf(key),
@@ -163,9 +163,9 @@ public final class ProviderCheck {
     }
 
     /** Sends the first test refund, and returns the provider's id of it; null if it was not made as requested. */
-    private @Nullable String sendFirst(CallOrder order) {
-        progress.accept("refunding " + order.amount());
-        ProviderOutcome outcome = gateway.send(order).outcome();
+    private @Nullable String sendFirst(SendRequest send) {
+        progress.accept("refunding " + send.amount());
+        ProviderOutcome outcome = gateway.send(send).outcome();
         if (outcome instanceof NotSent notSent) {
             addCredentialsFinding(notSent);
             return null;
@@ -176,11 +176,11 @@ public final class ProviderCheck {
         }
         addFinding(Promise.CREDENTIALS, KEPT, "Every request that a refund needs was allowed.");
         if (outcome instanceof ProviderOutcome.Mismatch) {
-            addFinding(Promise.AMOUNTS, BROKEN, "We asked for " + order.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT);
+            addFinding(Promise.AMOUNTS, BROKEN, "We asked for " + send.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT);
         } else if (outcome instanceof Declined || outcome instanceof Failed || outcome.namedRefundId() == null) {
             addFinding(Promise.AMOUNTS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". " + ADVICE_OTHER_PAYMENT);
         } else {
-            addFinding(Promise.AMOUNTS, KEPT, "The reply repeats it. The dashboard must show " + order.amount() + " too.");
+            addFinding(Promise.AMOUNTS, KEPT, "The reply repeats it. The dashboard must show " + send.amount() + " too.");
             return outcome.namedRefundId();
         }
         return null;
@@ -194,13 +194,13 @@ public final class ProviderCheck {
                 notSent.text() + (isRefused ? ". Check the key and its rights." : ". Check --payment and base-url."));
     }
 
-    private void checkResend(CallOrder order, String id) {
+    private void checkResend(SendRequest send, String id) {
         if (!contract.key().resend().isAllowed()) {
             addFinding(Promise.KEY, NOT_CHECKABLE, "The contract promises nothing, so no refund is ever sent twice.");
             return;
         }
         progress.accept("sending the same request again");
-        ProviderResult again = gateway.send(order);
+        ProviderResult again = gateway.send(send);
         if (id.equals(again.outcome().namedRefundId())) {
             addFinding(Promise.KEY, KEPT, "Both requests gave " + id + ". How long the key is kept was not checked.");
         } else if (isUnanswered(again)) {
@@ -226,22 +226,22 @@ public final class ProviderCheck {
                 || (result.outcome() instanceof NotSent notSent && notSent.reason() == StopReason.UNREACHABLE);
     }
 
-    private void checkLostReply(CallOrder order) throws InterruptedException {
-        progress.accept("refunding " + order.amount() + ", and dropping the reply");
+    private void checkLostReply(SendRequest send) throws InterruptedException {
+        progress.accept("refunding " + send.amount() + ", and dropping the reply");
         long sentAt = System.nanoTime();
         // The check acts as if this reply were lost. Its id is used only to verify that the right refund is found.
-        ProviderOutcome droppedOutcome = gateway.send(order).outcome();
+        ProviderOutcome droppedOutcome = gateway.send(send).outcome();
         String id = droppedOutcome.namedRefundId();
         Optional<LookupWay> way = contract.lookup().bestWay(false);
         if (id == null) {
             addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The second refund's result is " + droppedOutcome.text() + ". Try again.");
         } else if (way.isPresent()) {
-            pollUntilVisible(order, way.get(), id, sentAt);
+            pollUntilVisible(send, way.get(), id, sentAt);
         } else {
             addFinding(Promise.DELAY, NOT_CHECKABLE, "This provider has no look-up.");
             if (!contract.key().resend().isAllowed()) {
                 addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "Without a look-up or a key, a webhook or a person must tell.");
-            } else if (id.equals(gateway.send(order).outcome().namedRefundId())) {
+            } else if (id.equals(gateway.send(send).outcome().namedRefundId())) {
                 addFinding(Promise.LOST_REPLY, KEPT, "The resend gave the same refund, " + id + ".");
             } else {
                 addFinding(Promise.LOST_REPLY, BROKEN, "The resend did not give " + id + ". " + ADVICE_REPORT);
@@ -249,13 +249,13 @@ public final class ProviderCheck {
         }
     }
 
-    private void pollUntilVisible(CallOrder order, LookupWay way, String id, long sentAt) throws InterruptedException {
+    private void pollUntilVisible(SendRequest send, LookupWay way, String id, long sentAt) throws InterruptedException {
         Duration promised = contract.lookup().visibilityDelay();
         long repliedAt = System.nanoTime();
         while (true) {
             progress.accept("looking for that refund without its id");
             Duration waited = Duration.ofNanos(System.nanoTime() - repliedAt);
-            ProviderOutcome found = gateway.lookUp(order, way).outcome();
+            ProviderOutcome found = gateway.lookUp(send, way).outcome();
             boolean shows = id.equals(found.namedRefundId());
             if (shows || found instanceof ProviderOutcome.Ambiguous) {
                 long seconds = Duration.ofNanos(System.nanoTime() - sentAt).toSeconds() + 1;
@@ -304,7 +304,7 @@ public final class ProviderCheck {
         }
     }
 
-    private void awaitWebhook(@Nullable WebhookListener listener, CallOrder order, String id)
+    private void awaitWebhook(@Nullable WebhookListener listener, SendRequest send, String id)
             throws InterruptedException {
         if (listener == null) {
             addFinding(Promise.WEBHOOK, NOT_CHECKABLE, "Give --listen PORT, and forward the test webhooks there through a tunnel.");
@@ -322,14 +322,14 @@ public final class ProviderCheck {
                 addFinding(Promise.WEBHOOK, BROKEN, "One was refused: " + rejected.why() + ".");
             } else if (message instanceof Authentic(ProviderEvent event)
                     && id.equals(event.refundRef().providerRefundId())) {
-                checkWebhook(event, order);
+                checkWebhook(event, send);
                 return;
             }
         }
     }
 
-    private void checkWebhook(ProviderEvent event, CallOrder order) {
-        ProviderOutcome reported = event.outcomeFor().apply(order);
+    private void checkWebhook(ProviderEvent event, SendRequest send) {
+        ProviderOutcome reported = event.outcomeFor().apply(send);
         addFinding(
                 Promise.WEBHOOK,
                 KEPT,
@@ -345,7 +345,7 @@ public final class ProviderCheck {
         }
         // At a provider without a look-up, only our key in the webhook can identify a refund whose reply was lost.
         if (!contract.lookup().findsWithoutId()
-                && !order.providerKey().value().equals(event.refundRef().providerKey())) {
+                && !send.providerKey().value().equals(event.refundRef().providerKey())) {
             addFinding(Promise.LOST_REPLY, BROKEN, "The webhook lacks our key. " + ADVICE_REPORT);
         }
     }

@@ -68,7 +68,7 @@ final class ApiClient {
 
     /** A client for the callers' API, with the login that the environment or the local stack provides. */
     static ApiClient forCaller() {
-        return ClientLogin.find(System.getenv(), LocalStack.folder()).apiClient();
+        return CallerLogin.find(System.getenv(), LocalStack.folder()).apiClient();
     }
 
     /** Percent-encodes a path segment or a parameter's value. */

@@ -18,8 +18,8 @@ final class Erase extends PrintingCommand {
     @Parameters(paramLabel = "PAYMENT", description = "The caller's id of the payment.")
     private String paymentId;
 
-    @Option(names = "--scope", required = true, description = "The payment's caller.")
-    private String scope;
+    @Option(names = "--caller", required = true, description = "The payment's caller.")
+    private String caller;
 
     @Option(names = "--reason", required = true, description = "For the audit log. Name a ticket, not the person.")
     private String reason;
@@ -28,7 +28,7 @@ final class Erase extends PrintingCommand {
     public Integer call() {
         JsonNode answer = ApiClient.forOperator()
                 .post(
-                        "/payments/" + encode(scope) + "/" + encode(paymentId) + "/erase",
+                        "/payments/" + encode(caller) + "/" + encode(paymentId) + "/erase",
                         Map.of("reason", reason));
         return print(
                 answer,

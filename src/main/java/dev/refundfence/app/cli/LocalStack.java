@@ -96,8 +96,8 @@ public final class LocalStack {
                 .findFirst();
     }
 
-    Optional<Login> client() {
-        return logins("client.").stream().findFirst();
+    Optional<Login> caller() {
+        return logins("caller.").stream().findFirst();
     }
 
     /** The stack's operator accounts, sorted by name. */

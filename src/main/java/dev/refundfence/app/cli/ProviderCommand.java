@@ -126,20 +126,20 @@ abstract class ProviderCommand extends PrintingCommand {
                 arity = "0..1",
                 paramLabel = "N",
                 description = "Requests per second, of every kind; omit it to show the limit.")
-        private @Nullable Double callsPerSecond;
+        private @Nullable Double requestsPerSecond;
 
         @Option(names = "--reason", description = "The reason, for the record; required with N.")
         private @Nullable String reason;
 
         @Override
         Map<String, Object> changedControls() {
-            if (callsPerSecond == null) {
+            if (requestsPerSecond == null) {
                 return Map.of();
             }
             if (reason == null) {
                 throw new ParameterException(spec.commandLine(), "Say why: --reason TEXT");
             }
-            return Map.of("calls_per_second", callsPerSecond, "reason", reason);
+            return Map.of("requests_per_second", requestsPerSecond, "reason", reason);
         }
     }
 }

@@ -69,10 +69,10 @@ final class Submit implements Callable<Integer> {
     private boolean payRepeats;
 
     @Option(
-            names = "--scope",
+            names = "--caller",
             description =
                     "Log in as an operator, and upload for this caller. A second operator approves with the same command.")
-    private @Nullable String scope;
+    private @Nullable String caller;
 
     @Option(names = "--result", paramLabel = "FILE", description = "Where to save the result (FILE.result.csv).")
     private @Nullable Path result;
@@ -80,7 +80,7 @@ final class Submit implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         InputFile input = InputFile.of(file);
-        ApiClient api = scope == null ? ApiClient.forCaller() : ApiClient.forOperator();
+        ApiClient api = caller == null ? ApiClient.forCaller() : ApiClient.forOperator();
         Reply uploaded = upload(api, input);
         JsonNode batch = api.requireSuccess(uploaded);
         boolean isNew = uploaded.status() == 201;
@@ -94,7 +94,7 @@ final class Submit implements Callable<Integer> {
                 now -> now.path("checked_lines").asLong());
         if (hasState(batch, "checked")) {
             printPreview(api, batch);
-            boolean mayStart = scope == null ? !batch.path("needs_approval").asBoolean() : !isNew;
+            boolean mayStart = caller == null ? !batch.path("needs_approval").asBoolean() : !isNew;
             if (mayStart && isConfirmed(batch)) {
                 batch = start(api, batch);
             } else {
@@ -114,7 +114,7 @@ final class Submit implements Callable<Integer> {
         // Checks the login with a small request first. The HTTP client would miss a refusal that arrives while it is
         // still sending a large body.
         api.get("/batches?limit=1");
-        String path = "/batches?name=" + encode(input.name()) + (scope == null ? "" : "&scope=" + encode(scope));
+        String path = "/batches?name=" + encode(input.name()) + (caller == null ? "" : "&caller=" + encode(caller));
         Reply reply;
         try (ProgressDisplay bar = new ProgressDisplay("uploading bytes", input.size())) {
             reply = api.upload(path, input, bar::stepTo);
@@ -249,8 +249,8 @@ final class Submit implements Callable<Integer> {
 
     private static String approvalNeededText(JsonNode batch) {
         return "nothing was paid yet; an approver who has not uploaded it must approve batch " + batch.path("id")
-                + ", at the desk or with this command and --scope "
-                + batch.path("scope").asString();
+                + ", at the desk or with this command and --caller "
+                + batch.path("caller").asString();
     }
 
     /** Prints where the batch stands, saves its result, and returns the exit status. */

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
                 "Recomputes our records from their rows and names each difference. Exit status 1 if there is one.",
         footer = {
             "It compares our own tables with each other. Only a settlement file shows what the provider did:",
-            "see ./refunds reconcile. Open cases and webhook gaps are shown, and do not change the exit status.",
+            "see ./refunds settlement. Open cases and webhook gaps are shown, and do not change the exit status.",
             "Only reads, and may run beside the application. The database is REFUNDS_DB_URL with",
             "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD, else that of the stack that is up."
         })
@@ -59,7 +59,7 @@ final class Verify extends PrintingCommand {
                         + String.join(", ", findings.webhookGaps()) + "; see ./refunds webhook-gap");
             }
             out.println("This compares our own tables. Only a settlement file shows what the provider did:"
-                    + " ./refunds reconcile");
+                    + " ./refunds settlement");
         }
         out.flush();
         return differences.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.FAILURE;

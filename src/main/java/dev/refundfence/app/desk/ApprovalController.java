@@ -79,7 +79,7 @@ class ApprovalController {
      * The proposal that a page has shown. The form sends it back, and the approval is refused if the proposal's effect
      * has changed since.
      */
-    record ShownProposal(String scope, String key, long proposal, String effect) {
+    record ShownProposal(String caller, String key, long proposal, String effect) {
 
         /** Parses {@link #value}. A malformed text gives the proposal id 0, which does not exist and so is refused. */
         static ShownProposal read(String value) {
@@ -89,7 +89,7 @@ class ApprovalController {
 
         /** The value of the form's checkbox or hidden field. */
         public String value() {
-            return scope + "/" + key + "/" + proposal + "/" + effect;
+            return caller + "/" + key + "/" + proposal + "/" + effect;
         }
     }
 
@@ -99,7 +99,7 @@ class ApprovalController {
         List<OpenReview> found = work.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
         List<HeldRefund> waiting = found.stream()
                 .limit(PAGE_SIZE)
-                .flatMap(item -> Stream.ofNullable(waiting(RefundViews.key(item.scope(), Labels.itemName(item)))))
+                .flatMap(item -> Stream.ofNullable(waiting(RefundViews.key(item.caller(), Labels.itemName(item)))))
                 .toList();
         List<HeldRefund> ofOthers =
                 waiting.stream().filter(refund -> !isOwn(refund, user)).toList();
@@ -126,16 +126,16 @@ class ApprovalController {
 
     @GetMapping("/desk/approval")
     String show(
-            @RequestParam String scope,
+            @RequestParam String caller,
             @RequestParam String key,
             CurrentUser user,
             Model model,
             RedirectAttributes redirect) {
-        RefundKey refund = RefundViews.key(scope, key);
+        RefundKey refund = RefundViews.key(caller, key);
         HeldRefund waiting = waiting(refund);
         if (waiting == null) {
             Notice.flashRefusal(redirect, message("approvals.not_waiting"));
-            return "redirect:" + user.refundLink(scope, key);
+            return "redirect:" + user.refundLink(caller, key);
         }
         model.addAttribute("it", waiting)
                 .addAttribute("own", isOwn(waiting, user))
@@ -143,7 +143,7 @@ class ApprovalController {
                         "earlier",
                         refunds
                                 .paidOrOpen(
-                                        refund.scope(),
+                                        refund.caller(),
                                         waiting.refund().paymentId(),
                                         waiting.refund().amountMinor(),
                                         MAX_OTHER_REFUNDS)
@@ -170,10 +170,10 @@ class ApprovalController {
                 refund,
                 Objects.requireNonNull(refunds.find(key)).extras().reason(),
                 details.requestedBy(),
-                payments.find(key.scope(), refund.paymentId()).orElseThrow(),
+                payments.find(key.caller(), refund.paymentId()).orElseThrow(),
                 standing.otherMoney(),
                 new ShownProposal(
-                        refund.scope(),
+                        refund.caller(),
                         refund.operationKey(),
                         standing.proposal(),
                         Objects.requireNonNull(standing.effect())));
@@ -210,7 +210,7 @@ class ApprovalController {
             ShownProposal seen = ShownProposal.read(refund);
             try {
 
-                next = form.getParameter("alone") == null ? LIST : user.refundLink(seen.scope(), seen.key());
+                next = form.getParameter("alone") == null ? LIST : user.refundLink(seen.caller(), seen.key());
                 decision.accept(seen);
             } catch (ProblemException refused) {
                 String which = message(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());

@@ -97,7 +97,7 @@ class AuditLogController {
                 entry.operator(),
                 entry.action(),
                 entry.detail(),
-                entry.scope(),
+                entry.caller(),
                 entry.operationKey(),
                 CsvExports.amount(entry.amount()),
                 entry.amount() == null ? null : entry.amount().currency(),

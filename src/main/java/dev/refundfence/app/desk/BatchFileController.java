@@ -34,25 +34,25 @@ class BatchFileController {
     private final BatchFileService files;
     private final Batches batches;
     private final CsvExports downloads;
-    private final Set<String> scopes;
+    private final Set<String> callers;
 
     BatchFileController(BatchFileService files, Batches batches, CsvExports downloads, RefundsProperties properties) {
         this.files = files;
         this.batches = batches;
         this.downloads = downloads;
-        this.scopes = new TreeSet<>(properties.clients().keySet());
+        this.callers = new TreeSet<>(properties.callers().keySet());
     }
 
     @GetMapping("/desk/batches/new")
     String form(Model model) {
         model.addAttribute(
-                "scopes", scopes.stream().filter(VisibleCallers::isVisible).toList());
+                "callers", callers.stream().filter(VisibleCallers::isVisible).toList());
         return "batch-upload";
     }
 
     @PostMapping(UPLOAD)
     String upload(
-            @RequestParam String scope,
+            @RequestParam String caller,
             HttpServletRequest request,
             CurrentUser user,
             Model model,
@@ -63,7 +63,7 @@ class BatchFileController {
             throw DeskProblem.DESK_FORM.exception("batch_upload.no_file");
         }
         try (InputStream bytes = file.getInputStream()) {
-            Uploaded uploaded = files.upload(scope, user.name(), file.getSubmittedFileName(), bytes);
+            Uploaded uploaded = files.upload(caller, user.name(), file.getSubmittedFileName(), bytes);
             if (!uploaded.isNew()) {
                 Notice.flashSuccess(redirect, message("batch_upload.same_file"));
             }
@@ -71,7 +71,7 @@ class BatchFileController {
         } catch (RefusedFileException refused) {
             Message why = new Message(
                     Message.translatedSummary(refused.code().word()), Message.toSentence(String.valueOf(refused.getMessage())));
-            model.addAttribute("scope", scope)
+            model.addAttribute("caller", caller)
                     .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.prefixedWith(message("batch_upload.refused"))));
             return form(model);
         }

@@ -164,7 +164,7 @@ final class BulkForms {
     private List<Row> returns(CurrentUser user) {
         return items(WaitingRefunds.RETURNED).stream()
                 .map(item ->
-                        row("" + item.id(), item, item.scope() + " · " + Labels.provider(item.provider()), "", user))
+                        row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), "", user))
                 .toList();
     }
 
@@ -173,8 +173,8 @@ final class BulkForms {
                 .map(event -> new Row(
                         event.eventId(),
                         event.operationKey().isEmpty() ? event.eventId() : event.operationKey(),
-                        event.type().startsWith("refund.") ? user.refundLink(event.scope(), event.operationKey()) : "",
-                        event.scope() + " · " + message("event." + event.type()),
+                        event.type().startsWith("refund.") ? user.refundLink(event.caller(), event.operationKey()) : "",
+                        event.caller() + " · " + message("event." + event.type()),
                         null,
                         event.happenedAt()))
                 .toList();
@@ -195,7 +195,7 @@ final class BulkForms {
         Map<Subject, ReviewState> standings = new HashMap<>();
         items(cause, batch)
                 .forEach(item -> standings.put(
-                        item.subject(), views.standing(RefundViews.key(item.scope(), Labels.itemName(item)))));
+                        item.subject(), views.standing(RefundViews.key(item.caller(), Labels.itemName(item)))));
         // The rows are read again after their versions. If a refund changes in between, its row carries the older
         // version and is refused, so nobody decides on facts that the page did not show.
         List<OpenReview> items = items(cause, batch).stream()
@@ -207,9 +207,9 @@ final class BulkForms {
             ReviewState standing = Objects.requireNonNull(standings.get(item.subject()));
             standing.offered().forEach(choice -> offered.add(choice.resolution()));
             rows.add(row(
-                    item.scope() + "/" + item.operationKey() + "/" + standing.version(),
+                    item.caller() + "/" + item.operationKey() + "/" + standing.version(),
                     item,
-                    item.scope() + " · " + Labels.provider(item.provider()),
+                    item.caller() + " · " + Labels.provider(item.provider()),
                     standing.disputed() ? message("many.disputed") : otherMoneyWarning(standing),
                     user));
         }

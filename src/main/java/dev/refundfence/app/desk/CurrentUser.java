@@ -144,18 +144,18 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
     }
 
     /** The address of a refund's page. */
-    public String refundLink(String scope, String key) {
-        return "/desk/refund?scope=" + encode(scope) + "&key=" + encode(key);
+    public String refundLink(String caller, String key) {
+        return "/desk/refund?caller=" + encode(caller) + "&key=" + encode(key);
     }
 
-    public String paymentLink(String scope, String paymentId) {
-        return "/desk/payment?scope=" + encode(scope) + "&id=" + encode(paymentId);
+    public String paymentLink(String caller, String paymentId) {
+        return "/desk/payment?caller=" + encode(caller) + "&id=" + encode(paymentId);
     }
 
     /** The address of an inbox entry's page: that of its refund, or of its payment if it is about no refund. */
     public String inboxItemLink(OpenReview item) {
         String key = item.operationKey();
-        return key == null ? paymentLink(item.scope(), item.paymentId()) : refundLink(item.scope(), key);
+        return key == null ? paymentLink(item.caller(), item.paymentId()) : refundLink(item.caller(), key);
     }
 
     static String encode(String parameter) {

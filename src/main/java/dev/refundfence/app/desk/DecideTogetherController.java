@@ -6,7 +6,7 @@ import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.outbox.UndeliveredEvents;
@@ -82,7 +82,7 @@ class DecideTogetherController {
      * @param awaitsApproval whether the decision still needs a second operator's approval
      * @param explanation empty when the results page is only refreshed
      */
-    record Result(String scope, String key, boolean saved, boolean awaitsApproval, Message explanation) {}
+    record Result(String caller, String key, boolean saved, boolean awaitsApproval, Message explanation) {}
 
     /** A row of the results page. {@code refund} is the refund's current state; null if there is no such refund. */
     record Line(Result result, @Nullable Refund refund) {}
@@ -170,7 +170,7 @@ class DecideTogetherController {
             form.parseSelected(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
             return results(reviews.proposals(List.copyOf(effects.keySet())).stream()
                     .map(proposal -> result(
-                            proposal.scope(),
+                            proposal.caller(),
                             Objects.requireNonNullElse(
                                     proposal.operationKey(),
                                     message("common.about_payment", String.valueOf(proposal.paymentId()))),
@@ -215,15 +215,15 @@ class DecideTogetherController {
         return form.parseSelected(ID).stream().map(id -> Long.valueOf(id.group())).toList();
     }
 
-    private static Result result(String scope, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
+    private static Result result(String caller, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
         try {
             ReviewService.Outcome outcome = decision.get();
-            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
+            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
             boolean waits = !outcome.status().equals("applied");
             return new Result(
-                    scope, key, true, waits, Message.of(waits ? message("many.waits") : message("many.applied")));
+                    caller, key, true, waits, Message.of(waits ? message("many.waits") : message("many.applied")));
         } catch (ProblemException refused) {
-            return new Result(scope, key, false, false, Message.refusal(refused, user));
+            return new Result(caller, key, false, false, Message.refusal(refused, user));
         }
     }
 
@@ -233,7 +233,7 @@ class DecideTogetherController {
         return resultsPage(fields.getOrDefault("refund", List.of()).stream()
                 .limit(BulkForms.MAX_ROWS)
                 .map(refund -> (refund + "/").split("/", -1))
-                .filter(parts -> Scope.isValid(parts[0]) && OperationKey.isValid(parts[1]))
+                .filter(parts -> Caller.isValid(parts[0]) && OperationKey.isValid(parts[1]))
                 .map(parts -> new Result(parts[0], parts[1], true, false, Message.of("")))
                 .toList());
     }
@@ -250,7 +250,7 @@ class DecideTogetherController {
     private ModelAndView resultsPage(List<Result> results) {
         List<Line> lines = results.stream()
                 .sorted(Comparator.comparing(Result::saved))
-                .map(result -> new Line(result, views.find(result.scope(), result.key())))
+                .map(result -> new Line(result, views.find(result.caller(), result.key())))
                 .toList();
         Map<String, Long> counts = lines.stream()
                 .flatMap(line -> Stream.ofNullable(line.refund()))

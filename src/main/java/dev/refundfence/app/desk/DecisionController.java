@@ -41,8 +41,8 @@ class DecisionController {
     }
 
     @GetMapping("/desk/decide")
-    ModelAndView form(@RequestParam String scope, @RequestParam String key, CurrentUser user) {
-        RefundView view = views.read(scope, key, user);
+    ModelAndView form(@RequestParam String caller, @RequestParam String key, CurrentUser user) {
+        RefundView view = views.read(caller, key, user);
         return page(view, DecisionForm.initial(view), user);
     }
 
@@ -56,21 +56,21 @@ class DecisionController {
             @RequestParam Map<String, String> fields,
             CurrentUser user,
             RedirectAttributes redirect) {
-        String scope = fields.getOrDefault("scope", "");
+        String caller = fields.getOrDefault("caller", "");
         String key = fields.getOrDefault("key", "");
         DecisionForm form = DecisionForm.of(fields);
-        Refund refund = views.find(scope, key);
+        Refund refund = views.find(caller, key);
         if (refund == null) {
             throw RefundViews.notFound();
         }
         try {
             ReviewService.Outcome outcome = service.resolve(
-                    new Subject.OfRefund(RefundViews.key(scope, key)), form.body(refund.currency()), user.name());
-            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), scope, key, outcome.status());
+                    new Subject.OfRefund(RefundViews.key(caller, key)), form.body(refund.currency()), user.name());
+            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
-            return new ModelAndView("redirect:" + user.refundLink(scope, key));
+            return new ModelAndView("redirect:" + user.refundLink(caller, key));
         } catch (ProblemException refused) {
-            RefundView now = views.read(scope, key, user);
+            RefundView now = views.read(caller, key, user);
             return DecisionForm.withRefusal(page(now, form.afterRefusal(now.standing()), user), refused, user)
                     .addObject("changes", now.eventsAfter(seen));
         }

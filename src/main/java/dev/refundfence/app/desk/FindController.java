@@ -36,7 +36,7 @@ class FindController {
     private static final String PATH = "/desk/find";
     private static final int PAGE_SIZE = 50;
     private static final List<String> FILTERS = List.of(
-            "q", "state", "provider", "scope", "batch", "currency", "when", "from", "to", "zone", "after", "sums");
+            "q", "state", "provider", "caller", "batch", "currency", "when", "from", "to", "zone", "after", "sums");
     private static final List<String> COLUMNS = List.of(
             "caller",
             "operation_key",
@@ -122,7 +122,7 @@ class FindController {
                         !query.with("q", "").with("zone", "").values().isEmpty()
                                 && !shortcuts(user).containsValue(query.toUrl(PATH)))
                 .addAttribute("providers", providers.names())
-                .addAttribute("scopes", search.scopes())
+                .addAttribute("callers", search.callers())
                 .addAttribute(
                         "refunds", page.items().stream().map(RefundWithExtras::refund).toList())
                 .addAttribute(
@@ -161,7 +161,7 @@ class FindController {
                 ? null
                 : new Money(refund.movedMinor(), Objects.requireNonNullElse(refund.movedCurrency(), refund.currency()));
         return new @Nullable Object[] {
-            refund.scope(),
+            refund.caller(),
             refund.operationKey(),
             refund.paymentId(),
             refund.state(),
@@ -195,7 +195,7 @@ class FindController {
                 query.get("q"),
                 states == null ? Set.of() : states,
                 query.get("provider"),
-                query.get("scope"),
+                query.get("caller"),
                 currency,
                 Boolean.TRUE.equals(givenBack),
                 days.start(),

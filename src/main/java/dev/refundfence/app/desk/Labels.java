@@ -79,7 +79,7 @@ final class Labels {
     public static @Nullable Resolution usualResolution(String cause) {
         return switch (cause) {
             case "amount_mismatch", "pending_too_long" -> Resolution.LOOK_UP_AGAIN;
-            case "provider_unreachable", "internal_fault", "refused_for_now" -> Resolution.SEND_AGAIN;
+            case "provider_unreachable", "internal_error", "refused_for_now" -> Resolution.SEND_AGAIN;
             default -> null;
         };
     }

@@ -48,8 +48,8 @@ class NewRefundController {
         this.refunds = refunds;
     }
 
-    /** The form's fields, as typed. An empty {@code scope} means whichever caller has the payment. */
-    record Form(String key, String scope, String payment, String amount, String reason) {
+    /** The form's fields, as typed. An empty {@code caller} means whichever caller has the payment. */
+    record Form(String key, String caller, String payment, String amount, String reason) {
 
         static Form of(Map<String, String> fields) {
             String key = fields.getOrDefault("key", "");
@@ -58,7 +58,7 @@ class NewRefundController {
             }
             return new Form(
                     key,
-                    field(fields, "scope"),
+                    field(fields, "caller"),
                     field(fields, "payment"),
                     field(fields, "amount"),
                     field(fields, "reason"));
@@ -73,7 +73,7 @@ class NewRefundController {
     String form(@RequestParam Map<String, String> parameters, Model model) {
         if (!parameters.containsKey("key")) {
             return "redirect:"
-                    + ListFilters.of(parameters, List.of("scope", "payment"))
+                    + ListFilters.of(parameters, List.of("caller", "payment"))
                             .with("key", newKey())
                             .toUrl(PATH);
         }
@@ -99,7 +99,7 @@ class NewRefundController {
         // A form must never make two refunds. Keys are unique only for one caller, so the intake would accept this key
         // again if the form was changed to another caller's payment.
         RefundDetails.Refund existingRefund = existingRefund(form);
-        if (existingRefund != null && !(step.equals("send") && existingRefund.scope().equals(line.scope()))) {
+        if (existingRefund != null && !(step.equals("send") && existingRefund.caller().equals(line.caller()))) {
             return show(form, null, model);
         }
         RequestResult result = service.request(line, !step.equals("send"), user.name());
@@ -117,7 +117,7 @@ class NewRefundController {
             Notice.flashSuccess(
                     redirect,
                     result.status().equals("accepted") ? message("new_refund.recorded") : message("new_refund.recorded_before"));
-            return "redirect:" + user.refundLink(line.scope(), line.operationKey());
+            return "redirect:" + user.refundLink(line.caller(), line.operationKey());
         }
         return preview(form, line, stored, model);
     }
@@ -129,7 +129,7 @@ class NewRefundController {
                 .addAttribute(
                         "earlier",
                         refunds.paidOrOpen(
-                                stored.payment().scope(), line.paymentId(), line.amountMinor(), EARLIER_REFUNDS));
+                                stored.payment().caller(), line.paymentId(), line.amountMinor(), EARLIER_REFUNDS));
         return "new-refund-preview";
     }
 
@@ -141,7 +141,7 @@ class NewRefundController {
         List<StoredPayment> matches = candidates(form);
         model.addAttribute("known", matches.size() == 1 ? matches.getFirst() : null);
         model.addAttribute("isUnknown", matches.isEmpty() && !form.payment().isEmpty());
-        model.addAttribute("form", form).addAttribute("sent", existingRefund).addAttribute("scopes", search.scopes());
+        model.addAttribute("form", form).addAttribute("sent", existingRefund).addAttribute("callers", search.callers());
         return "new-refund";
     }
 
@@ -163,15 +163,15 @@ class NewRefundController {
 
     private List<StoredPayment> candidates(Form form) {
         List<StoredPayment> found = search.payments(form.payment()).stream()
-                .filter(stored -> form.scope().isEmpty()
-                        || stored.payment().scope().value().equals(form.scope()))
+                .filter(stored -> form.caller().isEmpty()
+                        || stored.payment().caller().value().equals(form.caller()))
                 .toList();
         // The text may be one payment's own id and another's id at the provider. With a caller chosen, the own id wins,
         // because that is what the preview's form sends back.
         List<StoredPayment> own = found.stream()
                 .filter(stored -> stored.payment().paymentId().equals(form.payment()))
                 .toList();
-        return own.isEmpty() || form.scope().isEmpty() ? found : own;
+        return own.isEmpty() || form.caller().isEmpty() ? found : own;
     }
 
     private StoredPayment payment(Form form) {
@@ -188,7 +188,7 @@ class NewRefundController {
         if (form.reason().isEmpty()) {
             throw DeskProblem.DESK_FORM.exception("new_refund.no_reason");
         }
-        return new OperatorRefund(payment.scope().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
+        return new OperatorRefund(payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
     // 60 random bits, short enough to read out. A collision would pay nothing: the form would say "already sent".

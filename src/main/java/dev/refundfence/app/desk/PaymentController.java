@@ -3,7 +3,7 @@ package dev.refundfence.app.desk;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.store.database.PageCursor;
@@ -65,12 +65,12 @@ class PaymentController {
 
     @GetMapping("/desk/payment")
     ModelAndView show(
-            @RequestParam String scope,
+            @RequestParam String caller,
             @RequestParam String id,
             @RequestParam(defaultValue = "") String after,
             CurrentUser user) {
         return page(
-                subject(scope, id),
+                subject(caller, id),
                 ListFilters.of(Map.of("after", after), List.of("after")).after(),
                 DecisionForm.EMPTY,
                 user);
@@ -78,19 +78,19 @@ class PaymentController {
 
     @PostMapping("/desk/payment/decide")
     ModelAndView decide(
-            @RequestParam String scope,
+            @RequestParam String caller,
             @RequestParam String id,
             @RequestParam Map<String, String> fields,
             CurrentUser user,
             RedirectAttributes redirect) {
-        Subject.OfPayment payment = subject(scope, id);
+        Subject.OfPayment payment = subject(caller, id);
         DecisionForm form = DecisionForm.of(fields);
         String currency = details(payment).stored().payment().captured().currency();
         try {
             ReviewService.Outcome outcome = service.resolve(payment, form.body(currency), user.name());
-            LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), scope, id, outcome.status());
+            LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
-            return new ModelAndView("redirect:" + user.paymentLink(scope, id));
+            return new ModelAndView("redirect:" + user.paymentLink(caller, id));
         } catch (ProblemException refused) {
             return DecisionForm.withRefusal(page(payment, null, form, user), refused, user);
         }
@@ -106,8 +106,8 @@ class PaymentController {
         }
         PaymentQueries.Details details = details(payment);
         RefundSearch.Page ours =
-                refunds.page(RefundFilter.ofPayment(payment.scope(), payment.paymentId()), after, PAGE_SIZE);
-        ListFilters query = new ListFilters(Map.of("scope", payment.scope().value())).with("id", payment.paymentId());
+                refunds.page(RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
+        ListFilters query = new ListFilters(Map.of("caller", payment.caller().value())).with("id", payment.paymentId());
         List<StoredCase> cases = standing.cases().stream()
                 .sorted(Comparator.comparing(StoredCase::accepted))
                 .limit(PAGE_SIZE)
@@ -160,15 +160,15 @@ class PaymentController {
                 .toList();
     }
 
-    private static Subject.OfPayment subject(String scope, String id) {
-        if (!Scope.isValid(scope)) {
+    private static Subject.OfPayment subject(String caller, String id) {
+        if (!Caller.isValid(caller)) {
             throw notFound();
         }
-        return new Subject.OfPayment(new Scope(scope), id);
+        return new Subject.OfPayment(new Caller(caller), id);
     }
 
     private PaymentQueries.Details details(Subject.OfPayment payment) {
-        PaymentQueries.Details details = payments.details(payment.scope().value(), payment.paymentId());
+        PaymentQueries.Details details = payments.details(payment.caller().value(), payment.paymentId());
         if (details == null) {
             throw notFound();
         }
@@ -182,7 +182,7 @@ class PaymentController {
     private List<BarPart> parts(StoredPayment stored, ReviewState standing) {
         Map<String, Long> outside =
                 balances
-                        .outsideMoney(stored.payment().scope(), stored.payment().paymentId(), Integer.MAX_VALUE)
+                        .outsideMoney(stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
                         .stream()
                         .filter(entry -> entry.outflow().counts())
                         .collect(Collectors.toMap(

@@ -5,14 +5,14 @@ import static dev.refundfence.app.desk.Messages.message;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments.StoredPayment;
-import dev.refundfence.workflow.contract.PaymentOrder;
-import dev.refundfence.workflow.contract.PaymentOrders;
+import dev.refundfence.workflow.contract.PaymentRequest;
+import dev.refundfence.workflow.contract.PaymentRequestValidator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,18 +43,18 @@ class PaymentLookUpController {
      * The form's fields, as typed. {@code id} is the provider's id of the payment, and {@code order} the caller's, or
      * empty.
      */
-    record Form(String provider, String id, String scope, String order) {
+    record Form(String provider, String id, String caller, String order) {
 
         static Form of(Map<String, String> fields) {
             return new Form(
                     fields.getOrDefault("provider", ""),
                     fields.getOrDefault("id", "").strip(),
-                    fields.getOrDefault("scope", ""),
+                    fields.getOrDefault("caller", ""),
                     fields.getOrDefault("order", "").strip());
         }
 
-        PaymentOrder toOrder() {
-            return new PaymentOrder(scope, order.isEmpty() ? id : order, provider, null, id, null, null, null, null);
+        PaymentRequest toRequest() {
+            return new PaymentRequest(caller, order.isEmpty() ? id : order, provider, null, id, null, null, null, null);
         }
     }
 
@@ -68,12 +68,12 @@ class PaymentLookUpController {
     String lookUp(
             @RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
-        if (!properties.clients().containsKey(form.scope()) || !registrations.canLookUp(form.provider())) {
+        if (!properties.callers().containsKey(form.caller()) || !registrations.canLookUp(form.provider())) {
             return refuse(form, Message.of(message("look_up.choose")), model);
         }
-        RegisterAnswer answer = switch (PaymentOrders.parse(form.toOrder())) {
-            case PaymentOrders.Parsed(PaymentRequest request) -> registrations.lookUp(request, user.name());
-            case PaymentOrders.Refused(RefusalCode code, String message) -> new RegisterAnswer.Refused(code, message);
+        RegisterAnswer answer = switch (PaymentRequestValidator.parse(form.toRequest())) {
+            case PaymentRequestValidator.Parsed(ValidPaymentRequest request) -> registrations.lookUp(request, user.name());
+            case PaymentRequestValidator.Refused(RefusalCode code, String message) -> new RegisterAnswer.Refused(code, message);
         };
         return switch (answer) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
@@ -89,10 +89,10 @@ class PaymentLookUpController {
     }
 
     private static String redirectToPayment(Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
-        String scope = payment.scope().value();
+        String caller = payment.caller().value();
         Notice.flashSuccess(
-                redirect, message(message, scope, Labels.provider(payment.providerRef().provider())));
-        return "redirect:" + user.paymentLink(scope, payment.paymentId());
+                redirect, message(message, caller, Labels.provider(payment.providerRef().provider())));
+        return "redirect:" + user.paymentLink(caller, payment.paymentId());
     }
 
     private String refuse(Form form, Message why, Model model) {
@@ -107,8 +107,8 @@ class PaymentLookUpController {
                 .addAttribute("readable", canBeAsked.get(true))
                 .addAttribute("unreadable", Labels.providers(canBeAsked.getOrDefault(false, List.of())))
                 .addAttribute(
-                        "scopes",
-                        properties.clients().keySet().stream()
+                        "callers",
+                        properties.callers().keySet().stream()
                                 .filter(VisibleCallers::isVisible)
                                 .sorted()
                                 .toList());

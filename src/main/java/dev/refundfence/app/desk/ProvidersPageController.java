@@ -124,7 +124,7 @@ class ProvidersPageController {
         List<Backlog.JobCount> open = byReview.getOrDefault(false, List.of());
         return new Card(
                 control,
-                providers.callsPerSecond(control),
+                providers.requestsPerSecond(control),
                 calls.stream()
                         .filter(hour -> hour.provider().equals(name) && hour.hoursAgo() == 0)
                         .findFirst()

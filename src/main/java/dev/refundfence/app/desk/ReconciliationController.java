@@ -89,7 +89,7 @@ class ReconciliationController {
     }
 
     @PostMapping(UPLOAD)
-    String bring(
+    String upload(
             @RequestParam String provider,
             @RequestParam(defaultValue = "false") boolean force,
             @RequestParam(required = false) @Nullable Long refunds,
@@ -102,7 +102,7 @@ class ReconciliationController {
         try (InputStream bytes = part == null ? InputStream.nullInputStream() : part.getInputStream()) {
             return "redirect:" + STATEMENT + "?id="
                     + settlements
-                            .bring(provider, bytes, new Settlements.UploadOptions(name, force, refunds), user.name())
+                            .upload(provider, bytes, new Settlements.UploadOptions(name, force, refunds), user.name())
                             .id();
         } catch (ProblemException refused) {
             List<String> lines = refused.problem()

@@ -36,18 +36,18 @@ class RefundPageController {
     /** Events after {@code seen} are marked as new. */
     @GetMapping("/desk/refund")
     String show(
-            @RequestParam String scope,
+            @RequestParam String caller,
             @RequestParam String key,
             @RequestParam @Nullable Instant seen,
             CurrentUser user,
             Model model) {
-        RefundView view = views.read(scope, key, user);
+        RefundView view = views.read(caller, key, user);
         model.addAttribute("view", view)
                 .addAttribute("summary", RefundSummary.of(view, user))
                 .addAttribute("changes", seen == null ? List.of() : view.eventsAfter(seen))
                 .addAttribute("dashboard", views.dashboard(view))
                 // A refund that was never claimed may have no workflow yet.
-                .addAttribute("workflow", view.refund().attempt() > 0 ? workflow(RefundViews.key(scope, key)) : null)
+                .addAttribute("workflow", view.refund().attempt() > 0 ? workflow(RefundViews.key(caller, key)) : null)
                 .addAttribute("poll", pollUrl(view));
         ResolutionRow proposal = view.proposal();
         if (proposal != null) {
@@ -62,9 +62,9 @@ class RefundPageController {
 
     @GetMapping("/desk/refund/news")
     ModelAndView answerPoll(
-            @RequestParam String scope, @RequestParam String key, @RequestParam Instant seen, CurrentUser user) {
-        boolean changed = !views.read(scope, key, user).eventsAfter(seen).isEmpty();
-        return answerPoll(changed, message("refund.changed"), user.refundLink(scope, key) + "&seen=" + seen);
+            @RequestParam String caller, @RequestParam String key, @RequestParam Instant seen, CurrentUser user) {
+        boolean changed = !views.read(caller, key, user).eventsAfter(seen).isEmpty();
+        return answerPoll(changed, message("refund.changed"), user.refundLink(caller, key) + "&seen=" + seen);
     }
 
     /** Answers a page's polling: 204 if nothing has changed, else a notice with the status that stops the polling. */

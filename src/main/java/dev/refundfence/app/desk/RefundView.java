@@ -104,7 +104,7 @@ record RefundView(
                 ? null
                 : details.evidence().reversed().stream()
                         .filter(seen -> seen.reason() != null
-                                || (seen.verified() && seen.outcome().matches("declined|failed")))
+                                || (seen.isProof() && seen.outcome().matches("declined|failed")))
                         .findFirst()
                         .orElse(null);
     }
@@ -270,7 +270,7 @@ record RefundView(
     // and so are failed calls, which say nothing new.
     private Optional<Observation> pendingReply() {
         return details.evidence().reversed().stream()
-                .filter(seen -> seen.verified() && !seen.outcome().matches("unknown|not_sent"))
+                .filter(seen -> seen.isProof() && !seen.outcome().matches("unknown|not_sent"))
                 .findFirst()
                 .filter(seen -> seen.outcome().equals("pending"));
     }
@@ -301,7 +301,7 @@ record RefundView(
      */
     public @Nullable Observation providerReport() {
         return details.evidence().reversed().stream()
-                .filter(seen -> seen.verified() && !seen.kind().equals("settlement"))
+                .filter(seen -> seen.isProof() && !seen.kind().equals("settlement"))
                 .findFirst()
                 .filter(RefundView::hasAmount)
                 .orElse(null);
@@ -390,6 +390,6 @@ record RefundView(
 
     /** The query string that selects this refund in the desk's addresses. */
     public String queryString() {
-        return "?scope=" + refund().scope() + "&key=" + CurrentUser.encode(refund().operationKey());
+        return "?caller=" + refund().caller() + "&key=" + CurrentUser.encode(refund().operationKey());
     }
 }

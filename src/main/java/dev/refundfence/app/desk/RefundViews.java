@@ -5,7 +5,7 @@ import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.batch.Batch;
@@ -65,8 +65,8 @@ final class RefundViews {
     }
 
     /** Throws a {@link ProblemException} if there is no such refund. */
-    RefundView read(String scope, String operationKey, CurrentUser user) {
-        RefundKey key = key(scope, operationKey);
+    RefundView read(String caller, String operationKey, CurrentUser user) {
+        RefundKey key = key(caller, operationKey);
         // Read before the details. If the refund changes in between, a form carries the older version and is refused,
         // so nobody decides on facts that the page did not show.
         ReviewState standing = standing(key);
@@ -77,7 +77,7 @@ final class RefundViews {
         Background background = background(key);
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.otherRefunds(
-                details, refunds.paidOrOpen(key.scope(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS), user);
+                details, refunds.paidOrOpen(key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS), user);
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new RefundView(
                 details,
@@ -105,12 +105,12 @@ final class RefundViews {
                 null);
         return new Background(
                 found.extras().reason(),
-                payments.find(key.scope(), found.refund().paymentId())
+                payments.find(key.caller(), found.refund().paymentId())
                         .map(stored -> stored.payment().providerRef().providerPaymentId())
                         .orElse(null),
                 // Other callers may have a refund with the same operation key.
                 log.page(handling, null, MAX_OTHER_REFUNDS).stream()
-                        .filter(entry -> key.scope().value().equals(entry.scope()))
+                        .filter(entry -> key.caller().value().equals(entry.caller()))
                         .findFirst()
                         .orElse(null));
     }
@@ -124,9 +124,9 @@ final class RefundViews {
     }
 
     /** Reads only the refund's own row; null if there is no such refund. */
-    RefundDetails.@Nullable Refund find(String scope, String operationKey) {
-        return Scope.isValid(scope) && OperationKey.isValid(operationKey)
-                ? Optional.ofNullable(refunds.find(key(scope, operationKey)))
+    RefundDetails.@Nullable Refund find(String caller, String operationKey) {
+        return Caller.isValid(caller) && OperationKey.isValid(operationKey)
+                ? Optional.ofNullable(refunds.find(key(caller, operationKey)))
                         .map(RefundQueries.RefundWithExtras::refund)
                         .orElse(null)
                 : null;
@@ -145,11 +145,11 @@ final class RefundViews {
         return address == null || payment == null ? null : address.replace("{payment}", CurrentUser.encode(payment));
     }
 
-    static RefundKey key(String scope, String operationKey) {
-        if (!Scope.isValid(scope) || !OperationKey.isValid(operationKey)) {
+    static RefundKey key(String caller, String operationKey) {
+        if (!Caller.isValid(caller) || !OperationKey.isValid(operationKey)) {
             throw notFound();
         }
-        return new RefundKey(new Scope(scope), new OperationKey(operationKey));
+        return new RefundKey(new Caller(caller), new OperationKey(operationKey));
     }
 
     static ProblemException notFound() {

@@ -71,7 +71,7 @@ final class Timeline {
                 "",
                 message(
                         isDeclared ? "timeline.declared" : "timeline.asked",
-                        Objects.requireNonNullElse(details.requestedBy(), refund.scope()),
+                        Objects.requireNonNullElse(details.requestedBy(), refund.caller()),
                         user.money(refund.amountMinor(), refund.currency())),
                 background.reason());
         details.claims().forEach(timeline::addCall);

@@ -2,7 +2,7 @@ package dev.refundfence.app.dispatch;
 
 import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.job.Admissions;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -95,7 +95,7 @@ public final class Dispatcher {
     }
 
     /** Starts the workflow of a refund that was admitted at its acceptance. The request's trace goes on in the workflow. Returns immediately. */
-    public void startAtOnce(RefundRequest refund) {
+    public void startAtOnce(ValidRefundRequest refund) {
         inBackground(Context.current().wrap(() -> RefundStarts.startEagerly(client, refund)));
     }
 
@@ -171,7 +171,7 @@ public final class Dispatcher {
                     () -> outflowId == null
                             ? outflows.readPayment(
                                     provider,
-                                    Objects.requireNonNull(lookUp.scope()),
+                                    Objects.requireNonNull(lookUp.caller()),
                                     Objects.requireNonNull(lookUp.paymentId()))
                             : outflows.lookUp(provider, outflowId));
         } finally {

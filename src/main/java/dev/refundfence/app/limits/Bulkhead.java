@@ -52,8 +52,8 @@ public final class Bulkhead implements ServletRequestListener {
     /** An authenticated caller, operator or provider. Strangers are none, so the map of shares stays small. */
     public record Principal(String kind, String name) {
 
-        public static Principal caller(String scope) {
-            return new Principal("caller", scope);
+        public static Principal caller(String caller) {
+            return new Principal("caller", caller);
         }
 
         /** An operator has one share for the API and the desk together. */

@@ -21,7 +21,7 @@ import org.springframework.web.servlet.HandlerMapping;
  *
  * <ol>
  *   <li>a route that is not listed here is refused, such as the providers' page, the audit log and every new route;
- *   <li>a request whose parameter or path variable {@code scope} names another caller is refused;
+ *   <li>a request whose parameter or path variable {@code caller} names another caller is refused;
  *   <li>the rest runs with {@link VisibleCallers}, so that lists, search, batches and proposals have only the rows of {@code shop}.
  * </ol>
  */
@@ -67,12 +67,12 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/desk/batch/cancel",
             "/operator/v1/api-docs",
             "/operator/v1/reviews",
-            "/operator/v1/reviews/{scope}/{operationKey}/resolutions",
+            "/operator/v1/reviews/{caller}/{operationKey}/resolutions",
             "/operator/v1/refunds",
-            "/operator/v1/refunds/{scope}/{operationKey}",
-            "/operator/v1/refunds/{scope}/{operationKey}/unwedge",
-            "/operator/v1/payments/{scope}/{paymentId}",
-            "/operator/v1/payments/{scope}/{paymentId}/resolutions",
+            "/operator/v1/refunds/{caller}/{operationKey}",
+            "/operator/v1/refunds/{caller}/{operationKey}/restart-workflow",
+            "/operator/v1/payments/{caller}/{paymentId}",
+            "/operator/v1/payments/{caller}/{paymentId}/resolutions",
             "/operator/v1/resolutions/{id}/approve",
             "/operator/v1/resolutions/{id}/reject",
             "/operator/v1/batches",
@@ -115,7 +115,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         }
         if (!ROUTES.contains(String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)))
                 || values(request, "cause").anyMatch(SHARED_CAUSES::contains)
-                || !values(request, "scope").allMatch(scope -> scope.isEmpty() || callers.contains(scope))) {
+                || !values(request, "caller").allMatch(caller -> caller.isEmpty() || callers.contains(caller))) {
             throw refusal();
         }
         VisibleCallers.limitTo(callers);
@@ -138,7 +138,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         Object inPath = request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> all
                 ? all.get(name)
                 : null;
-        // Spring also binds scope[] to an argument that is named scope.
+        // Spring also binds caller[] to an argument that is named caller.
         return Stream.concat(
                 Stream.ofNullable(inPath).map(String::valueOf),
                 Stream.of(name, name + "[]")

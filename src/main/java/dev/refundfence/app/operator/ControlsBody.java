@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
  * The controls to change, and the reason.
  *
  * @param sendsPaused True pauses sends, and false resumes them. Give this, the rate limit, or both.
- * @param callsPerSecond The new rate limit, from 0.001 to 100,000.
+ * @param requestsPerSecond The new rate limit, from 0.001 to 100,000.
  * @param newDatabase Only with a resume: true adopts a database that may have lost commits (see
  *     docs/explanation/failover.md).
  * @param transfersChecked Only with {@code new_database}: true says that every bank transfer on the bank's statement is
  *     recorded. Without it the adoption is refused, and names the time from which to check.
- * @param notRestoredSince Only with a resume: repeat {@code silent_since} of the controls to say that the database was not
+ * @param notRestoredSince Only with a resume: repeat {@code heartbeat_gap_from} of the controls to say that the database was not
  *     restored since then. That resumes all providers that wait for this answer (see docs/explanation/failover.md).
  * @param changedAt Only with a resume: the time of the pause that it lifts, as the controls show it.
  * @param reason Why, in at most 500 characters.
  */
 public record ControlsBody(
         @Nullable Boolean sendsPaused,
-        @Nullable Double callsPerSecond,
+        @Nullable Double requestsPerSecond,
         @Nullable Boolean newDatabase,
         @Nullable Boolean transfersChecked,
         @Nullable String notRestoredSince,
@@ -34,11 +34,11 @@ public record ControlsBody(
     private static final double MAX_RATE = 100_000;
 
     Change change() {
-        if (sendsPaused == null && callsPerSecond == null) {
-            throw StrictJson.invalid("give sends_paused, calls_per_second or both");
+        if (sendsPaused == null && requestsPerSecond == null) {
+            throw StrictJson.invalid("give sends_paused, requests_per_second or both");
         }
-        if (callsPerSecond != null && !(callsPerSecond >= MIN_RATE && callsPerSecond <= MAX_RATE)) {
-            throw StrictJson.invalid("calls_per_second must be more than zero and at most 100000;"
+        if (requestsPerSecond != null && !(requestsPerSecond >= MIN_RATE && requestsPerSecond <= MAX_RATE)) {
+            throw StrictJson.invalid("requests_per_second must be more than zero and at most 100000;"
                     + " to stop sends, give sends_paused: look-ups must go on");
         }
         if (adoptsDatabase() && !isResume()) {
@@ -51,7 +51,7 @@ public record ControlsBody(
             throw StrictJson.invalid(
                     "not_restored_since goes with \"sends_paused\": false only, and without new_database");
         }
-        return new Change(sendsPaused, callsPerSecond, changedAtTime());
+        return new Change(sendsPaused, requestsPerSecond, changedAtTime());
     }
 
     @Nullable
@@ -77,7 +77,7 @@ public record ControlsBody(
     }
 
     public boolean isOnlyPause() {
-        return Boolean.TRUE.equals(sendsPaused) && callsPerSecond == null;
+        return Boolean.TRUE.equals(sendsPaused) && requestsPerSecond == null;
     }
 
     boolean adoptsDatabase() {

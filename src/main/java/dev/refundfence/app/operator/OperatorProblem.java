@@ -162,8 +162,8 @@ public enum OperatorProblem implements ProblemCode {
     }
 
     /** The constant named after a field and its error, such as {@code REASON_TOO_LONG} for "reason", "too_long". */
-    static OperatorProblem of(String field, String fault) {
-        return valueOf((field + "_" + fault).toUpperCase(Locale.ROOT));
+    static OperatorProblem of(String field, String error) {
+        return valueOf((field + "_" + error).toUpperCase(Locale.ROOT));
     }
 
     @Override

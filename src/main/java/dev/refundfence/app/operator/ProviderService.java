@@ -60,10 +60,10 @@ public final class ProviderService {
             throw pauseChanged();
         }
         LOG.info(
-                "Controls of {} changed: paused {}, {} calls a second",
+                "Controls of {} changed: paused {}, {} requests a second",
                 provider,
                 changed.sendsPaused(),
-                changed.callsPerSecond());
+                changed.requestsPerSecond());
         return changed;
     }
 

@@ -2,10 +2,10 @@ package dev.refundfence.app.operator;
 
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.database.VisibleCallers;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -23,7 +23,7 @@ public final class RefundRequestService {
 
     /** One refund that an operator requests on behalf of a caller. The approver reads its {@code reason}. */
     public record OperatorRefund(
-            String scope,
+            String caller,
             String operationKey,
             String paymentId,
             long amountMinor,
@@ -32,7 +32,7 @@ public final class RefundRequestService {
 
     /** {@code status}: {@code accepted}, {@code already_accepted}, or {@code refused} with a code and its detail. */
     public record RequestResult(
-            String scope,
+            String caller,
             String operationKey,
             String status,
             @Nullable String code,
@@ -40,20 +40,20 @@ public final class RefundRequestService {
 
     /** Requests the refund, which then waits for another operator's approval. A dry run stores nothing. */
     public RequestResult request(OperatorRefund line, boolean dryRun, String operator) {
-        if (!VisibleCallers.isVisible(line.scope())) {
+        if (!VisibleCallers.isVisible(line.caller())) {
             throw CallerAccessInterceptor.refusal();
         }
-        var order = new RefundOrder(
-                line.scope(),
+        var refundRequest = new RefundRequest(
+                line.caller(),
                 line.operationKey(),
                 line.paymentId(),
                 line.amountMinor(),
                 line.currency(),
                 line.reason(),
                 null);
-        return switch (RefundOrders.parse(order)) {
-            case RefundOrders.Refused wrong -> refused(line, wrong.code().word(), wrong.message());
-            case RefundOrders.Parsed(RefundRequest request) ->
+        return switch (RefundRequestValidator.parse(refundRequest)) {
+            case RefundRequestValidator.Refused wrong -> refused(line, wrong.code().word(), wrong.message());
+            case RefundRequestValidator.Parsed(ValidRefundRequest request) ->
                 result(
                         line,
                         dryRun ? requests.intake().preview(request, operator) : requests.accept(request, operator));
@@ -62,9 +62,9 @@ public final class RefundRequestService {
 
     private static RequestResult result(OperatorRefund line, AcceptAnswer answer) {
         return switch (answer) {
-            case AcceptAnswer.Accepted now -> new RequestResult(line.scope(), line.operationKey(), "accepted", null, null);
+            case AcceptAnswer.Accepted now -> new RequestResult(line.caller(), line.operationKey(), "accepted", null, null);
             case AcceptAnswer.AlreadyAccepted before ->
-                new RequestResult(line.scope(), line.operationKey(), "already_accepted", null, null);
+                new RequestResult(line.caller(), line.operationKey(), "already_accepted", null, null);
             case AcceptAnswer.Refused refusal -> refused(line, refusal.code().word(), refusal.message());
             case AcceptAnswer.Conflict conflict ->
                 refused(
@@ -75,6 +75,6 @@ public final class RefundRequestService {
     }
 
     private static RequestResult refused(OperatorRefund line, String code, String detail) {
-        return new RequestResult(line.scope(), line.operationKey(), "refused", code, detail);
+        return new RequestResult(line.caller(), line.operationKey(), "refused", code, detail);
     }
 }

@@ -116,7 +116,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                                 "/operator/v1/resolutions/*/reject",
                                 "/operator/v1/events/redrive",
                                 "/operator/v1/orphans/dismiss",
-                                "/operator/v1/refunds/*/*/unwedge")
+                                "/operator/v1/refunds/*/*/restart-workflow")
                         .hasAnyAuthority("reviewer", "approver")
                         .requestMatchers(HttpMethod.PUT, "/operator/v1/providers/*")
                         .hasAnyAuthority("reviewer", "approver")

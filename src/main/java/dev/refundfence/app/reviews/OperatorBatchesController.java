@@ -48,7 +48,7 @@ class OperatorBatchesController {
     /**
      * Uploads a file of refunds in a caller's name, with {@code Content-Type: text/csv}. Another operator must approve it.
      *
-     * @param scope The caller that owns the payments.
+     * @param caller The caller that owns the payments.
      * @param name The file's name, for display.
      */
     @PostMapping
@@ -56,13 +56,13 @@ class OperatorBatchesController {
     @ApiResponse(responseCode = "200", description = "Already uploaded")
     @ApiResponse(responseCode = "201", description = "Uploaded")
     ResponseEntity<BatchResponse> uploadBatch(
-            @RequestParam(defaultValue = "") String scope,
+            @RequestParam(defaultValue = "") String caller,
             @RequestParam(required = false) @Nullable String name,
             HttpServletRequest request,
             Principal operator)
             throws IOException {
         RequestReader.requireCsv(request);
-        return api.upload(actor(operator), scope, name, request.getInputStream());
+        return api.upload(actor(operator), caller, name, request.getInputStream());
     }
 
     /**

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.OperationKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Shows a payment's outflows and cases, takes decisions about them, and erases the payment's personal content. */
 @RestController
-@RequestMapping(path = "/operator/v1/payments/{scope}/{paymentId}", produces = MediaType.APPLICATION_JSON_VALUE)
+@RequestMapping(path = "/operator/v1/payments/{caller}/{paymentId}", produces = MediaType.APPLICATION_JSON_VALUE)
 class PaymentReviewController {
 
     private final PaymentQueries payments;
@@ -54,7 +54,7 @@ class PaymentReviewController {
 
     /** Amounts are in minor units. */
     record Balance(
-            String scope,
+            String caller,
             String paymentId,
             String provider,
             String providerAccount,
@@ -70,7 +70,7 @@ class PaymentReviewController {
         static Balance of(StoredPayment stored) {
             Payment payment = stored.payment();
             return new Balance(
-                    payment.scope().value(),
+                    payment.caller().value(),
                     payment.paymentId(),
                     payment.providerRef().provider(),
                     payment.providerRef().account(),
@@ -87,11 +87,11 @@ class PaymentReviewController {
 
     /** Shows a payment with its balance, and the resolutions about the payment itself. */
     @GetMapping
-    PaymentResponse getPayment(@PathVariable String scope, @PathVariable String paymentId) {
+    PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
         // Read the version first, so that it is never newer than the details that are shown with it.
-        ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(subject(scope, paymentId)));
+        ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(subject(caller, paymentId)));
         PaymentQueries.Details details =
-                Objects.requireNonNull(payments.details(scope, paymentId), "payments are never deleted");
+                Objects.requireNonNull(payments.details(caller, paymentId), "payments are never deleted");
         return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), standing);
     }
 
@@ -99,12 +99,12 @@ class PaymentReviewController {
     @PostMapping("/resolutions")
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> resolvePayment(
-            @PathVariable String scope,
+            @PathVariable String caller,
             @PathVariable String paymentId,
             @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
-        ReviewService.Outcome outcome = service.resolve(subject(scope, paymentId), body, operator.getName());
-        return Created.at("/operator/v1/payments/" + scope + "/" + paymentId).body(outcome);
+        ReviewService.Outcome outcome = service.resolve(subject(caller, paymentId), body, operator.getName());
+        return Created.at("/operator/v1/payments/" + caller + "/" + paymentId).body(outcome);
     }
 
     /**
@@ -123,13 +123,13 @@ class PaymentReviewController {
      */
     @PostMapping("/erase")
     Erasure erasePayment(
-            @PathVariable String scope,
+            @PathVariable String caller,
             @PathVariable String paymentId,
             @RequestBody(required = true) ErasureBody body,
             Principal operator) {
         String reason = ResolutionBody.requireText("reason", body.reason());
-        Subject.OfPayment payment = subject(scope, paymentId);
-        return switch (content.erase(payment.scope().value(), payment.paymentId(), operator.getName(), reason)) {
+        Subject.OfPayment payment = subject(caller, paymentId);
+        return switch (content.erase(payment.caller().value(), payment.paymentId(), operator.getName(), reason)) {
             case Answer.Erased(int rows) -> new Erasure(rows);
             case Answer.UnknownPayment() ->
                 throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
@@ -142,10 +142,10 @@ class PaymentReviewController {
     }
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.
-    private static Subject.OfPayment subject(String scope, String paymentId) {
-        if (!Scope.isValid(scope) || !OperationKey.isValid(paymentId)) {
+    private static Subject.OfPayment subject(String caller, String paymentId) {
+        if (!Caller.isValid(caller) || !OperationKey.isValid(paymentId)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
         }
-        return new Subject.OfPayment(new Scope(scope), paymentId);
+        return new Subject.OfPayment(new Caller(caller), paymentId);
     }
 }

@@ -34,7 +34,7 @@ class ProvidersController {
 
     /**
      * A provider's controls. {@code account} comes from this instance's configuration; null if the provider is no longer configured.
-     * {@code silentSince} is the start of a gap in the database's heartbeats, after which sends wait until an approver says whether the
+     * {@code heartbeatGapFrom} is the start of a gap in the database's heartbeats, after which sends wait until an approver says whether the
      * database was restored; null if there is none. {@code changedBy} and {@code changedAt} say who last paused or resumed sends, or else
      * who set the first rate limit, and when.
      */
@@ -42,9 +42,9 @@ class ProvidersController {
             String provider,
             boolean sendsPaused,
             @Nullable String pauseReason,
-            @Nullable Double callsPerSecond,
+            @Nullable Double requestsPerSecond,
             @Nullable String account,
-            @Nullable Instant silentSince,
+            @Nullable Instant heartbeatGapFrom,
             @Nullable String changedBy,
             @Nullable Instant changedAt) {}
 
@@ -81,7 +81,7 @@ class ProvidersController {
                 now.provider(),
                 now.sendsPaused(),
                 now.pauseReason(),
-                providers.callsPerSecond(now),
+                providers.requestsPerSecond(now),
                 gateway == null ? null : gateway.account(),
                 question == null ? null : question.since(),
                 now.changedBy(),

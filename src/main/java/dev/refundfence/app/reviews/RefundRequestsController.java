@@ -25,7 +25,7 @@ class RefundRequestsController {
      *
      * @param dryRun If true, nothing is stored and the reply is a preview. It is required, so that a forgotten field
      *     never turns a preview into a request.
-     * @param scope The caller that owns the payment.
+     * @param caller The caller that owns the payment.
      * @param operationKey The refund's key, which it shares with that caller's keys.
      * @param paymentId The caller's id of the payment.
      * @param amountMinor The amount to refund.
@@ -34,7 +34,7 @@ class RefundRequestsController {
      */
     record OperatorRefundBody(
             boolean dryRun,
-            String scope,
+            String caller,
             String operationKey,
             String paymentId,
             long amountMinor,
@@ -47,7 +47,7 @@ class RefundRequestsController {
     @PostMapping("/refunds")
     RefundRequestService.RequestResult requestRefund(@RequestBody(required = true) OperatorRefundBody body, Principal operator) {
         var line = new RefundRequestService.OperatorRefund(
-                body.scope(),
+                body.caller(),
                 body.operationKey(),
                 body.paymentId(),
                 body.amountMinor(),

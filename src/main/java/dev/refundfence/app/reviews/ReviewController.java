@@ -5,7 +5,7 @@ import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -101,9 +101,9 @@ class ReviewController {
     }
 
     /** Shows everything about a refund. A provider's payload is cut after 4,000 characters. */
-    @GetMapping("/refunds/{scope}/{operationKey}")
-    RefundResponse getRefund(@PathVariable String scope, @PathVariable String operationKey) {
-        RefundKey key = key(scope, operationKey);
+    @GetMapping("/refunds/{caller}/{operationKey}")
+    RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
+        RefundKey key = key(caller, operationKey);
         // Read the version first, so that it is never newer than the details that are shown with it.
         ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
@@ -147,16 +147,16 @@ class ReviewController {
     }
 
     /** Proposes a resolution for a refund. One that needs no second operator is applied at once. */
-    @PostMapping("/reviews/{scope}/{operationKey}/resolutions")
+    @PostMapping("/reviews/{caller}/{operationKey}/resolutions")
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> resolveRefund(
-            @PathVariable String scope,
+            @PathVariable String caller,
             @PathVariable String operationKey,
             @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
         ReviewService.Outcome outcome =
-                service.resolve(new Subject.OfRefund(key(scope, operationKey)), body, operator.getName());
-        return Created.at("/operator/v1/refunds/" + scope + "/" + operationKey).body(outcome);
+                service.resolve(new Subject.OfRefund(key(caller, operationKey)), body, operator.getName());
+        return Created.at("/operator/v1/refunds/" + caller + "/" + operationKey).body(outcome);
     }
 
     /**
@@ -188,10 +188,10 @@ class ReviewController {
     }
 
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */
-    static RefundKey key(String scope, String operationKey) {
-        if (!Scope.isValid(scope) || !OperationKey.isValid(operationKey)) {
+    static RefundKey key(String caller, String operationKey) {
+        if (!Caller.isValid(caller) || !OperationKey.isValid(operationKey)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund of this name");
         }
-        return new RefundKey(new Scope(scope), new OperationKey(operationKey));
+        return new RefundKey(new Caller(caller), new OperationKey(operationKey));
     }
 }

@@ -67,7 +67,7 @@ class SettlementController {
         RequestReader.requireCsv(request);
         var label =
                 new Settlements.UploadOptions(name, force, refunds == null ? null : OperatorPage.parseNumber("refunds", refunds));
-        SettlementFile file = settlements.bring(provider, request.getInputStream(), label, operator.getName());
+        SettlementFile file = settlements.upload(provider, request.getInputStream(), label, operator.getName());
         return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
                 .body(file);
     }
@@ -82,7 +82,7 @@ class SettlementController {
     }
 
     /**
-     * Shows how a settlement file differs from our records, as {@code ./refunds reconcile --json} does. It lists up to
+     * Shows how a settlement file differs from our records, as {@code ./refunds settlement --json} does. It lists up to
      * 2,000 open differences of each name and as many others; {@code counts} has the full numbers.
      *
      * @param since The day from which to compare, such as {@code 2026-12-24} (UTC).

@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.database.OperatorActions;
 import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.query.RefundQueries;
@@ -48,40 +48,40 @@ class WorkflowRestartController {
      *
      * @param reason Why, in at most 500 characters.
      */
-    record UnwedgeBody(@Nullable String reason) {}
+    record RestartWorkflowBody(@Nullable String reason) {}
 
     /** {@code ended}: whether the refund had a workflow run, which was terminated. */
-    record Unwedged(String operationKey, boolean ended) {}
+    record RestartedWorkflow(String operationKey, boolean ended) {}
 
     /**
      * Terminates a refund's workflow run, if it has one, and starts a new one. That is safe at any time. A queued refund
      * needs no run, and this does not move it up its queue.
      */
     @PostMapping(
-            path = "/operator/v1/refunds/{scope}/{operationKey}/unwedge",
+            path = "/operator/v1/refunds/{caller}/{operationKey}/restart-workflow",
             produces = MediaType.APPLICATION_JSON_VALUE)
-    Unwedged unwedgeRefund(
-            @PathVariable String scope,
+    RestartedWorkflow restartWorkflow(
+            @PathVariable String caller,
             @PathVariable String operationKey,
-            @RequestBody(required = true) UnwedgeBody body,
+            @RequestBody(required = true) RestartWorkflowBody body,
             Principal operator) {
         String why = ResolutionBody.requireText("reason", body.reason());
-        RefundKey key = ReviewController.key(scope, operationKey);
+        RefundKey key = ReviewController.key(caller, operationKey);
         RefundQueries.RefundWithExtras found = refunds.find(key);
         if (found == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
         }
         var amount = new Money(found.refund().amountMinor(), found.refund().currency());
         // The workflow's input omits reason and metadata, which may be personal and could not be erased from Temporal.
-        var refund = new RefundRequest(key, found.refund().paymentId(), amount, RefundRequest.Extras.NONE);
+        var refund = new ValidRefundRequest(key, found.refund().paymentId(), amount, ValidRefundRequest.Extras.NONE);
         var about = OperatorActions.ActionTarget.refund(key, amount);
-        actions.record(new Action(operator.getName(), OperatorActions.Kind.UNWEDGE, about, null, why));
+        actions.record(new Action(operator.getName(), OperatorActions.Kind.RESTART_WORKFLOW, about, null, why));
         try {
             // The operator's reason is omitted too.
             boolean ended = terminate(key, "replaced by " + operator.getName());
             RefundStarts.wake(client, refund);
             LOG.info("The run of {} was replaced", key);
-            return new Unwedged(operationKey, ended);
+            return new RestartedWorkflow(operationKey, ended);
         } catch (WorkflowServiceException unavailable) {
             throw new ProblemException(
                     OperatorProblem.TEMPORAL_UNAVAILABLE, "Temporal is unavailable; it is safe to try again", RETRY_AFTER);

@@ -31,9 +31,9 @@ import org.springframework.boot.context.properties.bind.Name;
  * @param connectTimeout How long connecting may take. The default is its contract's.
  * @param readTimeout How long a call may take, from the first byte of the request to the last byte of the reply. The
  *     default is its contract's.
- * @param callsPerSecond The rate limit for all requests to the provider, across all instances. The default is its
+ * @param requestsPerSecond The rate limit for all requests to the provider, across all instances. The default is its
  *     contract's.
- * @param settlementFormat The report that {@code ./refunds reconcile} takes besides the plain form: {@code stripe},
+ * @param settlementFormat The report that {@code ./refunds settlement} takes besides the plain form: {@code stripe},
  *     {@code adyen}, {@code paypal}, or one that you have added. The default is the one named like its type, if there
  *     is one.
  * @param settlementDelay How long after its booking a refund may be in no settlement file before it counts as missing.
@@ -49,7 +49,7 @@ public record ProviderProperties(
         @DefaultValue List<String> webhookSecrets,
         @Nullable Duration connectTimeout,
         @Nullable Duration readTimeout,
-        @Nullable Double callsPerSecond,
+        @Nullable Double requestsPerSecond,
         @Nullable String settlementFormat,
         @DefaultValue("7d") Duration settlementDelay,
         @DefaultValue ContractSettings contract,
@@ -64,7 +64,7 @@ public record ProviderProperties(
                 webhookSecrets,
                 connectTimeout,
                 readTimeout,
-                callsPerSecond,
+                requestsPerSecond,
                 settlementFormat,
                 settlementDelay,
                 contract,
@@ -88,7 +88,7 @@ public record ProviderProperties(
         var wire = new ProviderContract.HttpLimits(
                 Objects.requireNonNullElse(connectTimeout, usual.httpLimits().connectTimeout()),
                 Objects.requireNonNullElse(readTimeout, usual.httpLimits().readTimeout()),
-                Objects.requireNonNullElse(callsPerSecond, usual.httpLimits().callsPerSecond()));
+                Objects.requireNonNullElse(requestsPerSecond, usual.httpLimits().requestsPerSecond()));
         ProviderContract agreed = contract.applyTo(usual.with(wire));
         if (webhookSecrets.isEmpty()) {
             agreed = agreed.with(agreed.timeLimits().withWebhooks(List.of()));

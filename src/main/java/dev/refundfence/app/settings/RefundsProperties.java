@@ -34,9 +34,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param retention How long text that may be personal is kept: reasons, metadata, providers' replies, operators' notes
  *     and the lines of uploaded files (see docs/how-to/retention.md). Give all instances the same value.
  * @param db the database
- * @param clients the callers that may request refunds, over HTTP or through Temporal, by name
+ * @param callers the callers that may request refunds, over HTTP or through Temporal, by name
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
- * @param allowUnsignedOrders Whether refund requests through Temporal need no signature. Set it only if you trust every
+ * @param allowUnsignedRequests Whether refund requests through Temporal need no signature. Set it only if you trust every
  *     user of the namespace (see docs/explanation/security.md).
  * @param providers the providers by name
  * @param desk the pages under {@code /desk}
@@ -62,12 +62,12 @@ public record RefundsProperties(
         Duration retention,
 
         @DefaultValue @Valid Db db,
-        @DefaultValue Map<String, @Valid Client> clients,
+        @DefaultValue Map<String, @Valid CallerSettings> callers,
 
         @DefaultValue("300s") @DurationMin(nanos = 1, message = LONGER)
         Duration signatureWindow,
 
-        @DefaultValue("false") boolean allowUnsignedOrders,
+        @DefaultValue("false") boolean allowUnsignedRequests,
 
         @DefaultValue @NotEmpty(message = "is empty: set up at least one, as its page in docs/providers says")
         Map<String, ProviderProperties> providers,
@@ -188,7 +188,7 @@ public record RefundsProperties(
      *     lower-case hex.
      * @param events its receiver of events
      */
-    public record Client(
+    public record CallerSettings(
             @DefaultValue List<String> secrets,
 
             @DefaultValue("200") @Positive(message = "must be more than zero, for example 200")
@@ -207,14 +207,14 @@ public record RefundsProperties(
             @DefaultValue EventReceiver events) {
 
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
-        public Client {
+        public CallerSettings {
             limits = byCurrency(limits);
         }
 
         /** Omits the secrets. */
         @Override
         public String toString() {
-            return "Client[" + secrets.size() + " secrets, requestsPerSecond=" + requestsPerSecond + "]";
+            return "CallerSettings[" + secrets.size() + " secrets, requestsPerSecond=" + requestsPerSecond + "]";
         }
     }
 

@@ -2,7 +2,7 @@ package dev.refundfence.app.settings;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.http.webhook.Webhook;
-import dev.refundfence.signature.ClientSecrets;
+import dev.refundfence.signature.CallerSecrets;
 import dev.refundfence.signature.WebhookSecret;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.Validation;
@@ -61,17 +61,17 @@ final class SettingsValidator {
                 "refunds.operators[].person must be set for each reviewer and approver, because single sign-on is on: give the"
                         + " value of refunds.sso.person-claim for whoever knows the password, who could otherwise approve their own proposal");
         Set<String> keys = new HashSet<>();
-        settings.clients().forEach((scope, client) -> {
-            ClientSecrets.read("refunds.clients", scope, client.secrets(), errors);
-            checkAmounts(errors, "refunds.clients." + scope + ".limits.", client.limits());
+        settings.callers().forEach((caller, callerSettings) -> {
+            CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), errors);
+            checkAmounts(errors, "refunds.callers." + caller + ".limits.", callerSettings.limits());
             require(
                     errors,
-                    client.bearerKeyHashes().stream().allMatch(keys::add),
-                    "refunds.clients." + scope + ".bearer-key-hashes has a key that is already in use");
-            RefundsProperties.EventReceiver hook = client.events();
+                    callerSettings.bearerKeyHashes().stream().allMatch(keys::add),
+                    "refunds.callers." + caller + ".bearer-key-hashes has a key that is already in use");
+            RefundsProperties.EventReceiver hook = callerSettings.events();
             if (hook.isSet()) {
-                checkParses(errors, "refunds.clients." + scope + ".events.url", () -> Webhook.address(hook.url()));
-                checkParses(errors, "refunds.clients." + scope + ".events.secret", () -> WebhookSecret.decode(hook.secret()));
+                checkParses(errors, "refunds.callers." + caller + ".events.url", () -> Webhook.address(hook.url()));
+                checkParses(errors, "refunds.callers." + caller + ".events.secret", () -> WebhookSecret.decode(hook.secret()));
             }
         });
         checkAmounts(

@@ -100,7 +100,7 @@ public final class Settlements {
      * @return the file's state after a short wait; poll {@link #file} for its progress
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public SettlementFile bring(String provider, InputStream bytes, UploadOptions label, String operator) throws IOException {
+    public SettlementFile upload(String provider, InputStream bytes, UploadOptions label, String operator) throws IOException {
         SettlementAccount account = account(provider);
         UploadedFile upload = new UploadedFile();
         Runnable releaseSlot = () -> {};

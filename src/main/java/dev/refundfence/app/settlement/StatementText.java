@@ -43,7 +43,7 @@ public record StatementText(PrintWriter out, JsonNode statement) {
         line("  file     " + text(content, "name") + " (" + text(content, "format") + ", "
                 + text(content, "refund_lines") + " refund lines)");
         line("  SHA-256  " + text(content, "sha256"));
-        line("  brought  " + time(file, "brought_at") + " by " + text(file, "brought_by"));
+        line("  uploaded  " + time(file, "uploaded_at") + " by " + text(file, "uploaded_by"));
         line("  books    " + time(statement, "since") + " to " + time(statement, "until") + ", as they were at "
                 + time(statement, "made_at"));
         if (content.hasNonNull("ignored_warning")) {

@@ -1,8 +1,8 @@
 package dev.refundfence.app.startup;
 
 import org.springframework.context.annotation.Import;
-import dev.refundfence.activity.OrderSteps;
-import dev.refundfence.activity.OrderVerifier;
+import dev.refundfence.activity.CallerSteps;
+import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
@@ -20,7 +20,7 @@ import dev.refundfence.store.job.FencedCalls;
 import dev.refundfence.store.job.PermitBalances;
 import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.ProviderControls;
-import dev.refundfence.workflow.contract.OrderSigner;
+import dev.refundfence.workflow.contract.RequestSigner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @Import({
     PermitBalances.class,
-    OrderSteps.class,
+    CallerSteps.class,
     RefundActivitiesImpl.class,
     PaymentActivityImpl.class,
     Dispatcher.class
@@ -70,13 +70,13 @@ public class ProcessingConfiguration {
     }
 
     @Bean
-    OrderVerifier orderVerifier(RefundsProperties properties) {
-        Map<String, List<OrderSigner>> signers = new HashMap<>();
+    RequestVerifier requestVerifier(RefundsProperties properties) {
+        Map<String, List<RequestSigner>> signers = new HashMap<>();
         properties
-                .clients()
-                .forEach((scope, client) -> signers.put(
-                        scope, client.secrets().stream().map(OrderSigner::new).toList()));
-        return new OrderVerifier(signers, properties.allowUnsignedOrders());
+                .callers()
+                .forEach((caller, callerSettings) -> signers.put(
+                        caller, callerSettings.secrets().stream().map(RequestSigner::new).toList()));
+        return new RequestVerifier(signers, properties.allowUnsignedRequests());
     }
 
     @Bean

@@ -120,11 +120,11 @@ class StoreConfiguration {
     @Bean
     DailyLimits dailyLimits(RefundsProperties properties) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
-        properties.clients().forEach((scope, client) -> {
-            limits.put(scope, client.limits());
-            if (client.limits().isEmpty()) {
+        properties.callers().forEach((caller, callerSettings) -> {
+            limits.put(caller, callerSettings.limits());
+            if (callerSettings.limits().isEmpty()) {
                 // Warn, because a misspelt or empty setting also ends up here.
-                LOG.warn("caller {} has no daily limit; set refunds.clients.{}.limits.<CURRENCY>", scope, scope);
+                LOG.warn("caller {} has no daily limit; set refunds.callers.{}.limits.<CURRENCY>", caller, caller);
             }
         });
         return new DailyLimits(limits);

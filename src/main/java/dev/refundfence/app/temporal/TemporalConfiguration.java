@@ -185,7 +185,7 @@ class TemporalConfiguration {
                 + providers.names().stream()
                         .mapToInt(name -> maxCallsInFlight(
                                 providers.get(name).contract(),
-                                Objects.requireNonNull(providers.callsPerSecond(controls.get(name)))))
+                                Objects.requireNonNull(providers.requestsPerSecond(controls.get(name)))))
                         .sum());
     }
 
@@ -223,8 +223,8 @@ class TemporalConfiguration {
     }
 
     /** The number of calls in flight if every call times out, plus one second's burst. */
-    static int maxCallsInFlight(ProviderContract contract, double callsPerSecond) {
+    static int maxCallsInFlight(ProviderContract contract, double requestsPerSecond) {
         Duration longest = contract.exchangeTimeout(contract.lookup().maxRequests());
-        return (int) Math.ceil(callsPerSecond * (longest.toMillis() / 1000.0 + 1));
+        return (int) Math.ceil(requestsPerSecond * (longest.toMillis() / 1000.0 + 1));
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.app.webhook;
 
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.EventSource;
 import dev.refundfence.http.webhook.HttpWebhookSender;
@@ -28,23 +28,23 @@ class RelayConfiguration {
     Relays relays(RefundsProperties properties, Outbox outbox) {
         WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.TIMEOUT);
         return new Relays(
-                properties.clients().entrySet().stream()
-                        .flatMap(client -> client.getValue().events().receiver().stream()
+                properties.callers().entrySet().stream()
+                        .flatMap(caller -> caller.getValue().events().receiver().stream()
                                 .map(receiver -> new Relay(
-                                        client.getKey(),
+                                        caller.getKey(),
                                         receiver,
-                                        new OutboxSource(outbox, new Scope(client.getKey())),
+                                        new OutboxSource(outbox, new Caller(caller.getKey())),
                                         sender)))
                         .toList(),
                 outbox::prune);
     }
 
     /** Adapts the outbox to the relay's interface. */
-    record OutboxSource(Outbox outbox, Scope scope) implements EventSource {
+    record OutboxSource(Outbox outbox, Caller caller) implements EventSource {
 
         @Override
         public List<DueEvent> takeDue(int atMost, Duration hold) {
-            return outbox.takeDue(scope, atMost, hold).stream()
+            return outbox.takeDue(caller, atMost, hold).stream()
                     .map(event -> new DueEvent(
                             event.id(), event.type(), event.happenedAt(), event.payload(), event.tries(), event.age()))
                     .toList();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
 import dev.refundfence.store.batch.BatchLine;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A file is read as a spreadsheet saves it. A wrong value refuses its line, and damage refuses the file. */
 class BatchFileParserTest {
     private static final String HEADER = "operation_key,payment_id,amount,currency\n";
-    private static final Scope SHOP = new Scope("shop");
+    private static final Caller SHOP = new Caller("shop");
 
     @ParameterizedTest
     @ValueSource(

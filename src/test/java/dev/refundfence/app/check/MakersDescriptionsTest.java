@@ -8,7 +8,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
@@ -20,10 +20,10 @@ import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookMessage.Ignored;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.Reply;
-import dev.refundfence.standin.Request;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInAdyen;
+import dev.refundfence.fake.Reply;
+import dev.refundfence.fake.Request;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeAdyen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Validates what the adapters send and the stand-ins answer against the makers' own API descriptions, and reads the makers' samples and
+ * Validates what the adapters send and the fakes answer against the makers' own API descriptions, and reads the makers' samples and
  * vectors. These are not in this repository; {@code docs/how-to/test.md} says which files {@code -Dproviders.specs=FOLDER} needs.
  */
 @Tag("long")
@@ -63,9 +63,9 @@ class MakersDescriptionsTest {
     @Test
     void adyens_requests_replies_and_events() throws IOException {
         JsonNode webhooks = file("adyen/webhooks-v1.json");
-        try (StandIn adyen = StandIn.start("adyen")) {
+        try (FakeProvider adyen = FakeProvider.start("adyen")) {
             exercise("adyen", adyen, List.of(file("adyen/checkout-v72.json")));
-            for (String status : List.of("REFUNDED_REVERSED", "POSTPONED_REFUND", StandInAdyen.REFUSED)) {
+            for (String status : List.of("REFUNDED_REVERSED", "POSTPONED_REFUND", FakeAdyen.REFUSED)) {
                 adyen.setStatus(adyen.paymentId(1), status);
             }
             Stream.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")
@@ -88,7 +88,7 @@ class MakersDescriptionsTest {
 
     @Test
     void adyens_vectors_are_authentic_and_each_of_its_samples_is_understood() throws IOException {
-        try (var adyen = new StandInAdyen()) {
+        try (var adyen = new FakeAdyen()) {
             for (JsonNode vector : file("adyen/hmac-vectors.json")) {
                 Map<String, String> settings = new HashMap<>(adyen.settings());
                 settings.put("webhook-secrets", vector.path("hmacKey").asString());
@@ -111,7 +111,7 @@ class MakersDescriptionsTest {
     }
 
     /** The samples' signatures are placeholders. */
-    private static WebhookMessage hearSignedAnew(StandInAdyen adyen, ObjectNode item) {
+    private static WebhookMessage hearSignedAnew(FakeAdyen adyen, ObjectNode item) {
         item.put("merchantAccountCode", "ShopECOM");
         String[] fields = Stream.of(("pspReference originalReference merchantAccountCode merchantReference amount/value"
                                 + " amount/currency eventCode success")
@@ -130,7 +130,7 @@ class MakersDescriptionsTest {
     @Test
     void paypals_requests_replies_and_events() throws IOException {
         JsonNode webhooks = file("paypal/webhooks-v1.json");
-        try (StandIn paypal = StandIn.start("paypal")) {
+        try (FakeProvider paypal = FakeProvider.start("paypal")) {
             paypal.capture(paypal.paymentId(1), 1_500, "EUR");
             paypal.dispute(paypal.paymentId(1), "RESOLVED_SELLER_FAVOUR");
             exercise(
@@ -148,7 +148,7 @@ class MakersDescriptionsTest {
 
     @Test
     void mollies_samples_are_read() throws IOException {
-        try (StandIn mollie = StandIn.start("mollie");
+        try (FakeProvider mollie = FakeProvider.start("mollie");
                 var samples = new RawServer(
                         sample(201, "refund", "re_1"),
                         sample(422, "unprocessable-entity", ""),
@@ -157,10 +157,10 @@ class MakersDescriptionsTest {
                         sample(200, "chargeback-list", ""))) {
             var account =
                     new TestAccount(InstalledProviders.types().get("mollie"), samples.address(), mollie.settings());
-            CallOrder order = account.order("tr_7UhSN1zuXS", new Money(595, "EUR"));
+            SendRequest send = account.sendRequest("tr_7UhSN1zuXS", new Money(595, "EUR"));
 
-            assertThat(account.gateway().send(order).outcome()).isEqualTo(new Pending("re_1", "pending"));
-            assertThat(account.gateway().send(order).outcome()).isInstanceOf(Declined.class);
+            assertThat(account.gateway().send(send).outcome()).isEqualTo(new Pending("re_1", "pending"));
+            assertThat(account.gateway().send(send).outcome()).isInstanceOf(Declined.class);
             assertThat(account.gateway().find("re_4qqhO89gsT").reports()).hasSize(1);
             assertThat(account.gateway()
                             .readPayment(new PaymentQuery("mollie", "", "tr_7UhSN1zuXS", TEN, null, null))
@@ -180,26 +180,26 @@ class MakersDescriptionsTest {
         return answering(status, text("mollie/" + name + ".json", id), "Content-Type: application/hal+json");
     }
 
-    /** Makes every request that the adapter has, and meets every error of the stand-in. */
-    private void exercise(String name, StandIn standIn, List<JsonNode> descriptions) {
-        standIn.observe((request, reply) -> validate(descriptions, request, reply));
-        TestAccount account = account(name, standIn);
-        String payment = standIn.paymentId(1);
-        standIn.capture(payment, 1_500, "EUR");
-        CallOrder order = account.order(payment, TEN);
-        account.read(order);
-        standIn.injectFaults(
+    /** Makes every request that the adapter has, and meets every error of the fake. */
+    private void exercise(String name, FakeProvider fake, List<JsonNode> descriptions) {
+        fake.observe((request, reply) -> validate(descriptions, request, reply));
+        TestAccount account = account(name, fake);
+        String payment = fake.paymentId(1);
+        fake.capture(payment, 1_500, "EUR");
+        SendRequest send = account.sendRequest(payment, TEN);
+        account.read(send);
+        fake.injectFaults(
                 payment,
-                StandIn.Fault.KEY_IN_USE,
-                StandIn.Fault.TOO_MANY_REQUESTS,
-                StandIn.Fault.ERROR_AFTER_THE_REFUND);
-        IntStream.range(0, 3).forEach(any -> account.gateway().send(order));
-        account.gateway().find(account.gateway().send(order).outcome().namedRefundId());
+                FakeProvider.Fault.KEY_IN_USE,
+                FakeProvider.Fault.TOO_MANY_REQUESTS,
+                FakeProvider.Fault.ERROR_AFTER_THE_REFUND);
+        IntStream.range(0, 3).forEach(any -> account.gateway().send(send));
+        account.gateway().find(account.gateway().send(send).outcome().namedRefundId());
         account.gateway().find("UNKNOWN");
-        account.gateway().lookUp(order, LookupWay.LIST_BY_PAYMENT);
-        account.gateway().send(account.order(payment, TEN));
-        account.gateway().send(account.order(standIn.paymentId(2), TEN));
-        standIn.returnRefunds(payment);
+        account.gateway().lookUp(send, LookupWay.LIST_BY_PAYMENT);
+        account.gateway().send(account.sendRequest(payment, TEN));
+        account.gateway().send(account.sendRequest(fake.paymentId(2), TEN));
+        fake.returnRefunds(payment);
     }
 
     private void validate(List<JsonNode> descriptions, Request request, Reply reply) {
@@ -254,8 +254,8 @@ class MakersDescriptionsTest {
         return message.at("/content/application~1json/schema");
     }
 
-    private static TestAccount account(String name, StandIn standIn) {
-        return new TestAccount(InstalledProviders.types().get(name), standIn.address(), standIn.settings());
+    private static TestAccount account(String name, FakeProvider fake) {
+        return new TestAccount(InstalledProviders.types().get(name), fake.address(), fake.settings());
     }
 
     private static JsonNode file(String name) throws IOException {

@@ -12,10 +12,10 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandIn.ContractViolation;
-import dev.refundfence.standin.StandInPayPal;
-import dev.refundfence.standin.StandInWithoutKeys;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProvider.ContractViolation;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProviderWithoutKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The check against each stand-in, and against stand-ins that break one promise. */
+/** The check against each fake, and against fakes that break one promise. */
 @Tag("slow")
 class ProviderCheckTest {
 
@@ -90,19 +90,19 @@ class ProviderCheckTest {
     })
     void without_keys_the_total_must_rise_by_the_refund(String name, ContractViolation breach, String broken) throws Exception {
         ProviderType type = InstalledProviders.types().get(name);
-        try (StandIn standIn = StandIn.start(name)) {
-            ProviderSettings usual = new TestAccount(type, standIn.address(), standIn.settings()).settings();
+        try (FakeProvider fake = FakeProvider.start(name)) {
+            ProviderSettings usual = new TestAccount(type, fake.address(), fake.settings()).settings();
             ProviderContract atOnce = usual.contract()
                     .with(AccountTerms.DEFAULT)
                     .with(new ProviderContract.LookupPromise(
                             usual.contract().lookup().ways(), Duration.ZERO, 1, Duration.ZERO, 1));
-            Stream.ofNullable(breach).forEach(standIn::violate);
-            standIn.capture(standIn.paymentId(1), 150_000, "TWD");
+            Stream.ofNullable(breach).forEach(fake::violate);
+            fake.capture(fake.paymentId(1), 150_000, "TWD");
 
             List<Finding> findings = new DifferenceCheck(
                             type.open(new ProviderSettings(
                                     usual.baseUrl(), usual.account(), atOnce, List.of(), usual.values())),
-                            new ProviderCheck.PaymentUnderTest(name, standIn.paymentId(1), null, Duration.ofMinutes(1)),
+                            new ProviderCheck.PaymentUnderTest(name, fake.paymentId(1), null, Duration.ofMinutes(1)),
                             new Money(150_000, "TWD"),
                             step -> {})
                     .run();
@@ -120,7 +120,7 @@ class ProviderCheckTest {
 
     @Test
     void the_prerequisites_name_a_missing_event_type() throws Exception {
-        try (var paypal = new StandInPayPal()) {
+        try (var paypal = new FakePayPal()) {
             var account =
                     new TestAccount(InstalledProviders.types().get("paypal"), paypal.address(), paypal.settings());
             paypal.capture(paypal.paymentId(1), 10_000, "EUR");
@@ -137,11 +137,11 @@ class ProviderCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"linepay", "ecpay", "tappay", "newebpay"})
     void the_prerequisites_do_not_hold_for_a_payment_that_is_unknown_or_not_captured(String name) throws Exception {
-        try (var standIn = (StandInWithoutKeys) StandIn.start(name)) {
-            var account = new TestAccount(InstalledProviders.types().get(name), standIn.address(), standIn.settings());
-            standIn.authorise(standIn.paymentId(1), 150_000);
+        try (var fake = (FakeProviderWithoutKeys) FakeProvider.start(name)) {
+            var account = new TestAccount(InstalledProviders.types().get(name), fake.address(), fake.settings());
+            fake.authorise(fake.paymentId(1), 150_000);
 
-            assertThat(Stream.of(standIn.paymentId(1), standIn.paymentId(2))
+            assertThat(Stream.of(fake.paymentId(1), fake.paymentId(2))
                             .map(id ->
                                     Prerequisites.check(account.gateway(), account.read(id, new Money(150_000, "TWD")))))
                     .extracting(Finding::verdict)
@@ -151,7 +151,7 @@ class ProviderCheckTest {
 
     @Test
     void the_command_says_what_it_does_prints_no_secret_and_refuses_a_live_key(@TempDir Path folder) throws Exception {
-        try (StandIn mollie = StandIn.start("mollie")) {
+        try (FakeProvider mollie = FakeProvider.start("mollie")) {
             mollie.capture("tr_1", 10_000, "EUR");
             String key = mollie.settings().get("api-key");
 
@@ -167,7 +167,7 @@ class ProviderCheckTest {
         }
     }
 
-    private static String command(Path folder, StandIn mollie, String key, String mode) throws Exception {
+    private static String command(Path folder, FakeProvider mollie, String key, String mode) throws Exception {
         Path output = folder.resolve(mode);
         Map<String, String> environment = Map.of(
                 "REFUNDS_PROVIDERS_MOLLIE_BASE_URL",
@@ -190,9 +190,9 @@ class ProviderCheckTest {
 
     private static List<Finding> check(String name, ContractViolation breach) throws Exception {
         ProviderType type = InstalledProviders.types().get(name);
-        try (StandIn standIn = StandIn.start(name)) {
-            ProviderSettings usual = new TestAccount(type, standIn.address(), standIn.settings()).settings();
-            // A stand-in lists at once.
+        try (FakeProvider fake = FakeProvider.start(name)) {
+            ProviderSettings usual = new TestAccount(type, fake.address(), fake.settings()).settings();
+            // A fake lists at once.
             var atOnce = new ProviderContract.LookupPromise(
                     usual.contract().lookup().ways(), Duration.ZERO, 1, Duration.ZERO, 3);
             var settings = new ProviderSettings(
@@ -201,14 +201,14 @@ class ProviderCheckTest {
                     usual.contract().with(atOnce),
                     usual.webhookSecrets(),
                     usual.values());
-            Stream.ofNullable(breach).forEach(standIn::violate);
-            standIn.capture(standIn.paymentId(1), 10_000, "EUR");
+            Stream.ofNullable(breach).forEach(fake::violate);
+            fake.capture(fake.paymentId(1), 10_000, "EUR");
             // Only a webhook that never comes uses its time up.
             boolean waitsInVain = breach == ContractViolation.SIGNS_WRONGLY || breach == ContractViolation.SENDS_NO_WEBHOOKS;
             var subject = new ProviderCheck.PaymentUnderTest(
-                    name, standIn.paymentId(1), "EUR", waitsInVain ? Duration.ofMillis(500) : Duration.ofMinutes(1));
+                    name, fake.paymentId(1), "EUR", waitsInVain ? Duration.ofMillis(500) : Duration.ofMinutes(1));
             try (var listener = new WebhookListener(type.webhookReader(settings), 0)) {
-                standIn.sendWebhooksTo(listener.address());
+                fake.sendWebhooksTo(listener.address());
                 List<Finding> findings = new ProviderCheck(type.open(settings), subject, step -> {}).run(listener);
                 System.out.println(name + " " + breach + ": " + findings);
                 return findings;

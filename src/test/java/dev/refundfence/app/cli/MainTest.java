@@ -37,7 +37,7 @@ class MainTest {
                 "resume",
                 "rate-limit",
                 "webhook-gap",
-                "unwedge",
+                "restart-workflow",
                 "verify",
                 "erase",
                 "generate-completion"

@@ -146,7 +146,7 @@ class BundlesTest {
                         "libs/http",
                         "providers/api",
                         "providers/built-in",
-                        "providers/stand-ins")
+                        "providers/fakes")
                 .map(module -> text(HOME.resolve(module + "/src/main/java"), ".java"))
                 .collect(Collectors.joining());
         Set<String> codes = all("\"([a-z_.]+) ?\"", sources);

@@ -42,23 +42,23 @@ class CallerAccessTest {
             GET /desk/find
             GET /desk/find?q=$payment
             GET /desk/find?q=debit-$payment
-            GET /desk/find?scope=shop
+            GET /desk/find?caller=shop
             GET /desk/find.csv
-            GET /desk/refund?scope=shop&key=$review
-            GET /desk/refund?scope=outlet&scope=shop&key=$review
-            GET /desk/refund/news?scope=shop&key=$review&seen=2020-01-01T00:00:00Z
-            GET /desk/decide?scope=shop&key=$review
-            POST /desk/decide scope=shop&key=$review&seen=2020-01-01T00:00:00Z&resolution=look_up_again&version=$version&evidence=e&reason=r
+            GET /desk/refund?caller=shop&key=$review
+            GET /desk/refund?caller=outlet&caller=shop&key=$review
+            GET /desk/refund/news?caller=shop&key=$review&seen=2020-01-01T00:00:00Z
+            GET /desk/decide?caller=shop&key=$review
+            POST /desk/decide caller=shop&key=$review&seen=2020-01-01T00:00:00Z&resolution=look_up_again&version=$version&evidence=e&reason=r
             POST /desk/approve id=$proposal&effect=$effect&back=/desk
             POST /desk/reject id=$proposal&rejection=r&back=/desk
-            GET /desk/payment?scope=shop&id=$payment
-            GET /desk/payment?scope%5B%5D=shop&id=$payment
-            POST /desk/payment/decide scope=shop&id=$payment
-            GET /desk/new-refund?key=desk-0123456789abcdef&scope=shop
+            GET /desk/payment?caller=shop&id=$payment
+            GET /desk/payment?caller%5B%5D=shop&id=$payment
+            POST /desk/payment/decide caller=shop&id=$payment
+            GET /desk/new-refund?key=desk-0123456789abcdef&caller=shop
             POST /desk/new-refund key=desk-$hex&payment=$payment&amount=1&reason=r&step=send
-            POST /desk/new-refund/provider provider=ledger&id=debit-$payment&scope=shop
+            POST /desk/new-refund/provider provider=ledger&id=debit-$payment&caller=shop
             GET /desk/approvals
-            GET /desk/approval?scope=shop&key=$asked
+            GET /desk/approval?caller=shop&key=$asked
             POST /desk/approvals/approve refund=outlet/x/$proposal/$effect
             POST /desk/approvals/reject refund=outlet/x/$proposal/$effect&reason=r
             GET /desk/many?cause=returned
@@ -67,8 +67,8 @@ class CallerAccessTest {
             POST /desk/many/results refund=shop/$review
             POST /desk/many/clear/returned selected=$returned&reason=r
             GET /desk/batches
-            POST /desk/batches/upload?scope=shop
-            POST /desk/batches/upload?scope%5B%5D=shop
+            POST /desk/batches/upload?caller=shop
+            POST /desk/batches/upload?caller%5B%5D=shop
             GET /desk/batch?id=$batch
             GET /desk/batch.csv?id=$batch
             GET /desk/batch/progress?id=$running&seen=x
@@ -81,14 +81,14 @@ class CallerAccessTest {
             GET /operator/v1/reviews
             GET /operator/v1/refunds/shop/$review
             GET /operator/v1/payments/shop/$payment
-            POST /operator/v1/refunds {"dry_run":false,"scope":"shop","operation_key":"k$hex","payment_id":"$payment","amount_minor":1,"currency":"EUR"}
-            POST /operator/v1/refunds/shop/$review/unwedge {}
+            POST /operator/v1/refunds {"dry_run":false,"caller":"shop","operation_key":"k$hex","payment_id":"$payment","amount_minor":1,"currency":"EUR"}
+            POST /operator/v1/refunds/shop/$review/restart-workflow {}
             POST /operator/v1/payments/shop/$payment/resolutions {}
             POST /operator/v1/reviews/shop/$review/resolutions {"resolution":"look_up_again","version":"$version","evidence":"e","reason":"r"}
             POST /operator/v1/resolutions/$proposal/approve {"effect":"$effect"}
             POST /operator/v1/resolutions/$proposal/reject {"reason":"r"}
             GET /operator/v1/batches
-            POST /operator/v1/batches?scope=shop {}
+            POST /operator/v1/batches?caller=shop {}
             GET /operator/v1/batches/$batch
             GET /operator/v1/batches/$batch/lines
             GET /operator/v1/batches/$batch/result
@@ -132,7 +132,7 @@ class CallerAccessTest {
                 operator + "roles=reviewer,approver",
                 operator + "person=cleo",
                 operator + "callers=" + caller,
-                "--refunds.clients." + caller + ".secrets=" + DeskFixture.SECRET);
+                "--refunds.callers." + caller + ".secrets=" + DeskFixture.SECRET);
     }
 
     private static Visitor visitor(String account) {
@@ -167,7 +167,7 @@ class CallerAccessTest {
                         || !inside.revealed().isEmpty()
                         || (outside.isLimited() && !inside.isLimited())
                         || (outside.reply().status() == 404 && inside.reply().status() == 200)
-                        || template.contains("scope=outlet&scope=shop"))
+                        || template.contains("caller=outlet&caller=shop"))
                 .as("%s differs from %s", inside, outside)
                 .isTrue();
     }

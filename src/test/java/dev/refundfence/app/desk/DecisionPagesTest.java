@@ -171,7 +171,7 @@ class DecisionPagesTest {
 
         ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", option(ann.open(page), "caller:cb"));
 
-        assertThat(bob.open(page).text()).contains("Only the shop has reported this loss");
+        assertThat(bob.open(page).text()).contains("Only the caller has reported this loss");
     }
 
     @Test

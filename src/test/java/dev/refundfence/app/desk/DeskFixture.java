@@ -200,11 +200,11 @@ final class DeskFixture implements AutoCloseable {
 
     /** The address of the page {@code refund}, {@code decide} or {@code approval}. */
     String page(String name, long refund) {
-        return "/desk/" + name + "?scope=shop&key=" + key(refund).operationKey().value();
+        return "/desk/" + name + "?caller=shop&key=" + key(refund).operationKey().value();
     }
 
     String paymentPage(long refund) {
-        return "/desk/payment?scope=shop&id=" + payment(refund);
+        return "/desk/payment?caller=shop&id=" + payment(refund);
     }
 
     /** The provider reports a dispute about €15.00 of the refund's payment. */

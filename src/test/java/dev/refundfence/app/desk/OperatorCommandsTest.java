@@ -136,7 +136,7 @@ class OperatorCommandsTest {
         Map<String, Object> refund = Map.of(
                 "dry_run",
                 false,
-                "scope",
+                "caller",
                 "shop",
                 "operation_key",
                 payment,
@@ -237,7 +237,7 @@ class OperatorCommandsTest {
             String[] forged = !form.offered().isEmpty()
                     ? new String[0]
                     : new String[] {
-                        "scope",
+                        "caller",
                         "shop",
                         "key",
                         key(refund),

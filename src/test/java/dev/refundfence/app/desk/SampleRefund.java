@@ -101,10 +101,10 @@ final class SampleRefund {
     }
 
     SampleRefund observed(String kind, String outcome, String detail, long minor) {
-        boolean verified = !kind.equals("event");
+        boolean isProof = !kind.equals("event");
         providerRefundId = outcome.matches("pending|succeeded") ? "re1" : providerRefundId;
         evidence.add(new Observation(
-                1, kind, 1L, outcome, detail, null, "re1", null, minor, "EUR", verified, false, NOW, "{}"));
+                1, kind, 1L, outcome, detail, null, "re1", null, minor, "EUR", isProof, false, NOW, "{}"));
         return this;
     }
 

@@ -37,7 +37,7 @@ class RequestChargingTest {
     @CsvSource({"false, 1", "true, 0"})
     void request_uses_up_the_permit_that_a_waiting_refund_would_get(boolean makesRequest, int admitted) {
         SharedTables.SQL
-                .sql("INSERT INTO provider_controls (provider, calls_per_second, changed_by, changed_at)"
+                .sql("INSERT INTO provider_controls (provider, requests_per_second, changed_by, changed_at)"
                         + " VALUES ('ledger', 0.01, 'test', UTC_TIMESTAMP(6))")
                 .update();
         scene.accepted();

@@ -6,7 +6,7 @@ import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.app.temporal.RealTemporal;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowClient;
@@ -177,8 +177,8 @@ class StuckRunTest {
                 .setWorkflowTaskTimeout(Duration.ofMinutes(2))
                 .build();
         return client.newUntypedWorkflowStub("RefundWorkflow", options)
-                .start(RefundOrder.keyOnly(
-                        key.scope().value(), key.operationKey().value()))
+                .start(RefundRequest.keyOnly(
+                        key.caller().value(), key.operationKey().value()))
                 .getRunId();
     }
 

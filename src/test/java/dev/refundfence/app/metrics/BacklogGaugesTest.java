@@ -123,7 +123,7 @@ class BacklogGaugesTest {
         new EvidenceInbox(scene.transactions)
                 .store(
                         LEDGER,
-                        new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, order -> new Succeeded("pr-1"), HEARD));
+                        new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-1"), HEARD));
         gauges.read();
         assertThat(value("refund.orphans.open")).isEqualTo(1);
         assertThat(value("refund.events.dead")).isZero();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.metrics.ProviderCallObserverTest.SlowGateway;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
@@ -93,7 +93,7 @@ class MetricNamesTest {
                                         List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH)))),
                         REGISTRY)
                 .read();
-        var example = new RefundKey(new Scope("shop"), new OperationKey("r-1"));
+        var example = new RefundKey(new Caller("shop"), new OperationKey("r-1"));
         var report = new Standstills.Report(
                 List.of(new Standstills.Standstill("ledger", Standstills.Cause.PAUSED, example)),
                 Map.of("ledger", Duration.ofMinutes(2)),

@@ -3,7 +3,7 @@ package dev.refundfence.app.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -44,12 +44,12 @@ class ProviderCallObserverTest {
         }
 
         @Override
-        public String render(CallOrder order) {
+        public String render(SendRequest send) {
             return "request";
         }
 
         @Override
-        public ProviderResult send(CallOrder order) {
+        public ProviderResult send(SendRequest send) {
             clock.addSeconds(3);
             return new ProviderResult(new Succeeded("pr-1"), null);
         }

@@ -108,7 +108,7 @@ class RefundMetricsTest {
         new EvidenceInbox(scene.transactions)
                 .store(
                         Reports.webhooks("ledger", "default", false),
-                        new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, order -> new Succeeded("pr-2"), HEARD));
+                        new ProviderEvent("e-1", ProviderEvent.RefundRef.NONE, send -> new Succeeded("pr-2"), HEARD));
 
         assertThat(scene.count("refund.observations", "kind", "send", "matched", "true"))
                 .as("the same receipt is one piece of evidence")

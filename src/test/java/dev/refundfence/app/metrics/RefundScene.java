@@ -9,7 +9,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -18,7 +18,7 @@ import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.store.Reports;
@@ -52,7 +52,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** The store on a real database, with the application's own listener, and refunds in any state. */
 public final class RefundScene {
 
-    static final Scope SHOP = new Scope("shop");
+    static final Caller SHOP = new Caller("shop");
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -99,11 +99,11 @@ public final class RefundScene {
 
     AcceptAnswer ask(String name, String payment, long minor) {
         return StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT)
-                .accept(new RefundRequest(
+                .accept(new ValidRefundRequest(
                         new RefundKey(SHOP, new OperationKey(name)),
                         payment,
                         new Money(minor, "TWD"),
-                        RefundRequest.Extras.NONE));
+                        ValidRefundRequest.Extras.NONE));
     }
 
     public RefundKey key(long jobId) {
@@ -149,7 +149,7 @@ public final class RefundScene {
                         new ProviderEvent(
                                 UUID.randomUUID().toString(),
                                 new ProviderEvent.RefundRef(key, null),
-                                order -> outcome,
+                                send -> outcome,
                                 HEARD));
     }
 
@@ -161,7 +161,7 @@ public final class RefundScene {
     }
 
     BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, order -> "request");
+        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request");
     }
 
     /** The lease expires and another worker takes the refund over. */

@@ -67,7 +67,7 @@ class ReferencePagesTest {
                 new Binder(ConfigurationPropertySources.from(source)).bindOrCreate("refunds", RefundsProperties.class);
 
         assertThat(settings.db().requestTimeout()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(settings.clients().values()).singleElement().satisfies(shop -> {
+        assertThat(settings.callers().values()).singleElement().satisfies(shop -> {
             assertThat(shop.secrets()).hasSize(1);
             assertThat(shop.limits()).containsEntry("EUR", 500_000L);
         });

@@ -25,8 +25,6 @@ import java.util.stream.Stream;
 final class SettingsPage {
 
     private static final Map<String, String> MAP_KEYS = Map.of(
-            "clients",
-            "<scope>",
             "providers",
             "<name>",
             "dashboards",
@@ -34,7 +32,7 @@ final class SettingsPage {
             "roles",
             "<role>",
             "callers",
-            "<scope>");
+            "<caller>");
     private static final Map<String, String> CONSTANTS = Map.of("NO_ACCOUNT", ProviderSettings.NO_ACCOUNT);
 
     private record Setting(String key, String usual, String meaning) {}

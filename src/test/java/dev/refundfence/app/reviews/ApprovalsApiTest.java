@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.ResolutionBody;
-import dev.refundfence.app.reviews.Caller.Response;
+import dev.refundfence.app.reviews.OperatorHttpClient.Response;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
@@ -103,7 +103,7 @@ class ApprovalsApiTest {
 
     @Test
     void requested_refunds_are_listed_and_then_approved_or_rejected() {
-        Caller bob = fixture.as("Bob");
+        OperatorHttpClient bob = fixture.as("Bob");
         for (String key : new String[] {name, name + "-b"}) {
             assertThat(ask("ann", false, line(key, 500) + ",\"reason\":\"broken vase\"")
                             .brief())
@@ -134,7 +134,7 @@ class ApprovalsApiTest {
     }
 
     private String line(String key, long minor) {
-        return "\"scope\":\"desk-shop\",\"operation_key\":\"%s\",\"payment_id\":\"pay-%s\",\"amount_minor\":%d,\"currency\":\"TWD\""
+        return "\"caller\":\"desk-shop\",\"operation_key\":\"%s\",\"payment_id\":\"pay-%s\",\"amount_minor\":%d,\"currency\":\"TWD\""
                 .formatted(key, name, minor);
     }
 }

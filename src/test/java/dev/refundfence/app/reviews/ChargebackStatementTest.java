@@ -33,7 +33,7 @@ class ChargebackStatementTest {
     void chargeback_counts_and_is_open_until_the_provider_confirms_it() throws SQLException {
         register(false);
 
-        long file = bring(chargeback(1));
+        long file = upload(chargeback(1));
 
         assertThat(differences(file)).containsExactly("chargeback open");
         assertThat(outflow()).isEqualTo("reported 4700 due");
@@ -46,7 +46,7 @@ class ChargebackStatementTest {
     void chargeback_is_open_beside_our_refund_of_the_whole_payment() throws SQLException {
         register(true);
 
-        long file = bring(row("txn_r", "refund", "re_", "-47.00") + chargeback(1));
+        long file = upload(row("txn_r", "refund", "re_", "-47.00") + chargeback(1));
 
         assertThat(differences(file)).containsExactly("chargeback open");
         assertThat(statement(file).path("totals").valueStream())
@@ -59,31 +59,31 @@ class ChargebackStatementTest {
     void reversal_in_a_file_closes_nothing_and_a_second_chargeback_counts_after_a_win() throws SQLException {
         register(false);
 
-        long file = bring(row("txn_back", "dispute_reversal", "du_", "47.00") + chargeback(1));
+        long file = upload(row("txn_back", "dispute_reversal", "du_", "47.00") + chargeback(1));
 
         assertThat(differences(file)).containsExactly("chargeback open");
         assertThat(outflow()).isEqualTo("reported 4700 due");
         report(Dispute.Status.WON, WHOLE);
         assertThat(differences(file)).isEmpty();
-        assertThat(differences(bring(chargeback(2)))).containsExactly("chargeback open");
+        assertThat(differences(upload(chargeback(2)))).containsExactly("chargeback open");
         assertThat(outflow()).isEqualTo("reported 4700 due");
     }
 
     @Test
     void second_chargeback_counts_although_the_file_with_the_first_is_missing() throws SQLException {
         register(false);
-        bring(row("txn_back", "dispute_reversal", "du_", "47.00"));
+        upload(row("txn_back", "dispute_reversal", "du_", "47.00"));
         report(Dispute.Status.WON, WHOLE);
 
-        assertThat(differences(bring(chargeback(2)))).containsExactly("chargeback open");
+        assertThat(differences(upload(chargeback(2)))).containsExactly("chargeback open");
         assertThat(outflow()).isEqualTo("reported 4700 due");
     }
 
     @Test
     void second_chargeback_stays_open_if_operators_then_dismiss_the_first() throws SQLException {
         register(false);
-        bring(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "47.00"));
-        long file = bring(chargeback(2));
+        upload(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "47.00"));
+        long file = upload(chargeback(2));
 
         dismiss();
 
@@ -94,7 +94,7 @@ class ChargebackStatementTest {
     void confirmed_dispute_of_another_amount_is_open_until_it_is_explained() throws SQLException {
         register(false);
         report(Dispute.Status.LOST, new Money(700, "SEK"));
-        long file = bring(chargeback(1));
+        long file = upload(chargeback(1));
         assertThat(differences(file)).containsExactly("other_amount open");
 
         String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"asked\"}"
@@ -107,25 +107,25 @@ class ChargebackStatementTest {
     @Test
     void chargeback_that_two_operators_have_dismissed_is_revived_only_by_a_further_chargeback() throws SQLException {
         register(false);
-        long file = bring(chargeback(1));
+        long file = upload(chargeback(1));
 
         dismiss();
-        bring(chargeback(1) + "\n");
+        upload(chargeback(1) + "\n");
 
         assertThat(differences(file)).isEmpty();
         assertThat(outflow()).isEqualTo("reversed 4700");
 
-        assertThat(differences(bring(chargeback(2)))).containsExactly("chargeback open");
+        assertThat(differences(upload(chargeback(2)))).containsExactly("chargeback open");
         assertThat(outflow()).isEqualTo("reported 4700 due");
     }
 
     @Test
     void dismissal_on_a_payment_that_a_wrong_file_named_does_not_answer_the_right_file() throws SQLException {
         register(false);
-        bringForWrongPayment();
+        uploadForWrongPayment();
         dismiss();
 
-        long file = bring(chargeback(1));
+        long file = upload(chargeback(1));
 
         assertThat(differences(file)).containsExactly("chargeback open");
         assertThat(outflow()).isEqualTo("reported 4700 due");
@@ -134,22 +134,22 @@ class ChargebackStatementTest {
     @Test
     void dismissal_of_a_wrong_amount_does_not_answer_the_right_one_but_a_second_dismissal_lasts() throws SQLException {
         register(false);
-        bring(chargeback(1).replace("47.00", "0.01"));
+        upload(chargeback(1).replace("47.00", "0.01"));
         dismiss();
 
-        assertThat(differences(bring(chargeback(1)))).containsExactly("chargeback open");
+        assertThat(differences(upload(chargeback(1)))).containsExactly("chargeback open");
         assertThat(outflow()).isEqualTo("reported 4700 due");
 
         dismiss();
-        bring(chargeback(1) + "\n");
+        upload(chargeback(1) + "\n");
         assertThat(outflow()).isEqualTo("reversed 4700");
     }
 
     @Test
     void reversal_that_names_another_payment_does_not_take_the_chargeback_from_an_unregistered_one() {
-        bring(chargeback(1));
+        upload(chargeback(1));
 
-        bring(row("txn_back", "dispute_reversal", "du_", "47.00")
+        upload(row("txn_back", "dispute_reversal", "du_", "47.00")
                 .replace("ch_", "ch_wrong")
                 .replace("pi_", "pi_wrong"));
 
@@ -164,13 +164,13 @@ class ChargebackStatementTest {
 
     @Test
     void explanation_of_a_wrong_file_does_not_answer_one_that_names_no_payment() throws SQLException {
-        long wrong = bringForWrongPayment();
+        long wrong = uploadForWrongPayment();
         String body = "{\"provider_refund_id\":\"du_%s\",\"digest\":\"%s\",\"reason\":\"wrong file\"}"
                 .formatted(name, ours(wrong).getFirst().path("digest").asString());
         fixture.as("ann").post("/operator/v1/settlements/" + wrong + "/explanations", body);
         dismiss();
 
-        long file = fixture.as("ann").bring("cards", HEADER.replace("payment_intent_id", "other") + chargeback(1));
+        long file = fixture.as("ann").upload("cards", HEADER.replace("payment_intent_id", "other") + chargeback(1));
 
         assertThat(differences(file)).containsExactly("chargeback open");
     }
@@ -178,9 +178,9 @@ class ChargebackStatementTest {
     @Test
     void chargeback_that_counts_for_another_payment_causes_a_read_of_the_one_that_is_named() throws SQLException {
         register(false);
-        bringForWrongPayment();
+        uploadForWrongPayment();
 
-        long file = bring(chargeback(1));
+        long file = upload(chargeback(1));
 
         assertThat(fixture.sql
                         .sql("SELECT payment_id FROM payments WHERE payment_id = ? AND read_due_at IS NOT NULL")
@@ -196,11 +196,11 @@ class ChargebackStatementTest {
 
     @Test
     void chargeback_of_another_payment_is_no_difference_unless_the_file_does_not_name_the_payment() {
-        assertThat(differences(bring(chargeback(1)))).isEmpty();
+        assertThat(differences(upload(chargeback(1)))).isEmpty();
 
         String unnamed =
                 HEADER.replace("payment_intent_id", "other") + chargeback(2).replace("du_", "dp_");
-        assertThat(differences(fixture.as("ann").bring("cards", unnamed))).containsExactly("chargeback open");
+        assertThat(differences(fixture.as("ann").upload("cards", unnamed))).containsExactly("chargeback open");
     }
 
     @Test
@@ -208,7 +208,7 @@ class ChargebackStatementTest {
         String unnamed =
                 HEADER.replace("payment_intent_id", "other") + row("txn_back", "dispute_reversal", "du_", "47.00");
 
-        assertThat(differences(fixture.as("ann").bring("cards", unnamed))).containsExactly("chargeback open");
+        assertThat(differences(fixture.as("ann").upload("cards", unnamed))).containsExactly("chargeback open");
     }
 
     @Test
@@ -217,7 +217,7 @@ class ChargebackStatementTest {
                 + chargeback(1)
                 + row("txn_back", "dispute_reversal", "du_", "20.00");
 
-        assertThat(differences(fixture.as("ann").bring("cards", unnamed))).containsExactly("chargeback open");
+        assertThat(differences(fixture.as("ann").upload("cards", unnamed))).containsExactly("chargeback open");
     }
 
     @Test
@@ -225,7 +225,7 @@ class ChargebackStatementTest {
         String header = HEADER.replace("payment_intent_id", "other");
         String back = row("txn_back", "dispute_reversal", "du_", "47.00");
 
-        assertThat(differences(fixture.as("ann").bring("cards", header + back + chargeback(2))))
+        assertThat(differences(fixture.as("ann").upload("cards", header + back + chargeback(2))))
                 .containsExactly("chargeback open");
     }
 
@@ -234,7 +234,7 @@ class ChargebackStatementTest {
         register(false);
         report(Dispute.Status.LOST, new Money(WHOLE.minor() - 2_000, WHOLE.currency()));
 
-        assertThat(differences(bring(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "20.00"))))
+        assertThat(differences(upload(chargeback(1) + row("txn_back", "dispute_reversal", "du_", "20.00"))))
                 .isEmpty();
     }
 
@@ -243,7 +243,7 @@ class ChargebackStatementTest {
         register(false);
         report(Dispute.Status.LOST, WHOLE);
 
-        long file = bring(chargeback(1)
+        long file = upload(chargeback(1)
                 + row("txn_back", "dispute_reversal", "du_", "15.00")
                 + row("txn_rest", "dispute", "du_", "-15.00"));
 
@@ -258,10 +258,10 @@ class ChargebackStatementTest {
                 + row("txn_back", "dispute_reversal", "du_", "47.00")
                 + chargeback(2)
                 + row("txn_part", "dispute_reversal", "du_", "20.00");
-        bring(chargeback(1));
+        upload(chargeback(1));
         report(Dispute.Status.WON, WHOLE);
 
-        assertThat(differences(bring(lines))).containsExactly("chargeback open");
+        assertThat(differences(upload(lines))).containsExactly("chargeback open");
     }
 
     @Test
@@ -269,7 +269,7 @@ class ChargebackStatementTest {
         register(false);
         report(Dispute.Status.LOST, WHOLE);
 
-        assertThat(differences(bring(chargeback(1) + chargeback(2)))).containsExactly("other_amount open");
+        assertThat(differences(upload(chargeback(1) + chargeback(2)))).containsExactly("other_amount open");
     }
 
     @Test
@@ -278,7 +278,7 @@ class ChargebackStatementTest {
                 + row("txn_back", "dispute_reversal", "du_", "47.00").replace("\n", ",2026-01-01 00:00:00\n")
                 + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n");
 
-        assertThat(differences(fixture.as("ann").bring("cards", unnamed))).containsExactly("chargeback open");
+        assertThat(differences(fixture.as("ann").upload("cards", unnamed))).containsExactly("chargeback open");
     }
 
     @Test
@@ -288,7 +288,7 @@ class ChargebackStatementTest {
                 + chargeback(2).replace("\n", ",2026-03-01 00:00:00\n")
                 + row("txn_back", "dispute_reversal", "du_", "47.00").replace("\n", ",2026-04-01 00:00:00\n");
 
-        fixture.as("ann").bring("cards", HEADER.replace("\n", ",created_utc\n") + lines);
+        fixture.as("ann").upload("cards", HEADER.replace("\n", ",created_utc\n") + lines);
 
         assertThat(fixture.sql
                         .sql("SELECT hint FROM outflows WHERE reference = ?")
@@ -302,9 +302,9 @@ class ChargebackStatementTest {
     void return_that_only_a_file_reports_stays_open() throws SQLException {
         register(false);
 
-        assertThat(differences(bring(row("txn_back", "refund_failure", "re_", "47.00"))))
+        assertThat(differences(upload(row("txn_back", "refund_failure", "re_", "47.00"))))
                 .containsExactly("not_in_books open");
-        assertThat(differences(bring(row("txn_out", "refund", "re_", "-47.00"))))
+        assertThat(differences(upload(row("txn_out", "refund", "re_", "-47.00"))))
                 .containsExactly("not_booked_yet open");
     }
 
@@ -325,11 +325,11 @@ class ChargebackStatementTest {
         }
     }
 
-    private long bringForWrongPayment() throws SQLException {
+    private long uploadForWrongPayment() throws SQLException {
         try (SeededBooks books = new SeededBooks(fixture.access, "cards", ACCOUNT)) {
             books.payment("wrong-" + name, "pi_wrong" + name, WHOLE);
         }
-        return bring(chargeback(1).replace("ch_", "ch_wrong").replace("pi_", "pi_wrong"));
+        return upload(chargeback(1).replace("ch_", "ch_wrong").replace("pi_", "pi_wrong"));
     }
 
     private void report(Dispute.Status status, Money amount) {
@@ -347,8 +347,8 @@ class ChargebackStatementTest {
         return String.join(",", entry, category, prefix + name, gross, "sek", "ch_" + name, "pi_" + name) + "\n";
     }
 
-    private long bring(String rows) {
-        return fixture.as("ann").bring("cards", HEADER + rows);
+    private long upload(String rows) {
+        return fixture.as("ann").upload("cards", HEADER + rows);
     }
 
     private String outflow() {

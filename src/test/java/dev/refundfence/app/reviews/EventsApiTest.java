@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Response;
+import dev.refundfence.app.reviews.OperatorHttpClient.Response;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,7 +106,7 @@ class EventsApiTest {
 
         assertThat(fixture.as("vera").post(REDRIVE, body(dead, "it is back")).brief())
                 .isEqualTo("403 role_missing");
-        assertThat(new Caller(fixture.port(), "", "").get("/operator/v1/events").status())
+        assertThat(new OperatorHttpClient(fixture.port(), "", "").get("/operator/v1/events").status())
                 .isEqualTo(401);
         assertThat(listed("")).isEqualTo(dead);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
 import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.app.reviews.Caller.Response;
+import dev.refundfence.app.reviews.OperatorHttpClient.Response;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.stream.Stream;
@@ -89,14 +89,14 @@ class OperatorAccessTest {
     }
 
     private static String send(String method, String path, String... headers) {
-        Caller bob = fixture.as("bob");
+        OperatorHttpClient bob = fixture.as("bob");
         return bob.call(bob.request(path).headers(headers).method(method, BodyPublishers.noBody()))
                 .brief();
     }
 
     @Test
     void guessing_is_answered_with_429_and_a_time_to_wait() {
-        Caller thief = new Caller(fixture.port(), "thief", "guess");
+        OperatorHttpClient thief = new OperatorHttpClient(fixture.port(), "thief", "guess");
         var guess = thief.request("/operator/v1/reviews")
                 .headers("X-Forwarded-For", "203.0.113.9", "X-Forwarded-Proto", "https");
 

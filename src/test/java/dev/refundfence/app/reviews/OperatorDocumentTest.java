@@ -23,7 +23,7 @@ class OperatorDocumentTest {
     private static final String PATH = "/operator/v1/api-docs";
 
     private final ReviewApiFixture fixture = ReviewApiFixture.shared();
-    private final Caller.Response served = fixture.as("vera").get(PATH);
+    private final OperatorHttpClient.Response served = fixture.as("vera").get(PATH);
 
     @Test
     void the_committed_document_is_the_one_that_is_served() throws IOException {
@@ -50,7 +50,7 @@ class OperatorDocumentTest {
     @ParameterizedTest
     @ValueSource(strings = {"", ".yaml"})
     void the_document_needs_a_login(String ending) {
-        assertThat(new Caller(fixture.port(), "", "").get(PATH + ending).status())
+        assertThat(new OperatorHttpClient(fixture.port(), "", "").get(PATH + ending).status())
                 .isEqualTo(401);
     }
 
@@ -65,7 +65,7 @@ class OperatorDocumentTest {
     @Test
     void replies_have_only_documented_fields_and_all_that_are_required() {
         String key = fixture.lookedUp(900, "TWD");
-        Caller vera = fixture.as("vera");
+        OperatorHttpClient vera = fixture.as("vera");
 
         assertMatches("RefundResponse", vera.refund(key).body());
         assertMatches("Refund", vera.refund(key).body().required("refund"));

@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Response;
+import dev.refundfence.app.reviews.OperatorHttpClient.Response;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class OutflowsApiTest {
 
     @Test
     void decision_is_on_the_version_that_was_shown_and_ends_a_debt_that_is_paid() {
-        Caller ann = fixture.as("ann");
+        OperatorHttpClient ann = fixture.as("ann");
         String stale = ann.version(key);
         fixture.providerPaid(key, "outside-" + key, 900, false);
         JsonNode shown = ann.refund(key).body();
@@ -109,7 +109,7 @@ class OutflowsApiTest {
     void viewer_neither_decides_about_a_payment_nor_rejects_and_a_rejection_needs_its_reason() {
         String version =
                 fixture.as("vera").get(payment).body().required("version").asString();
-        String body = Caller.resolution(version, "record_transfer", "\"moved_minor\":1");
+        String body = OperatorHttpClient.resolution(version, "record_transfer", "\"moved_minor\":1");
 
         assertThat(fixture.as("vera").post(payment + "/resolutions", body).brief())
                 .isEqualTo("403 role_missing");
@@ -129,11 +129,11 @@ class OutflowsApiTest {
 
     @Test
     void unknown_payment_and_resolution_of_the_other_kind_are_refused() {
-        Caller ann = fixture.as("ann");
+        OperatorHttpClient ann = fixture.as("ann");
 
         assertThat(ann.get(payment + "x").brief()).isEqualTo("404 not_found");
         assertThat(ann.get(payment + "%20").brief()).isEqualTo("404 not_found");
-        assertThat(ann.post(payment + "/resolutions", Caller.resolution(ann.version(key), "look_up_again"))
+        assertThat(ann.post(payment + "/resolutions", OperatorHttpClient.resolution(ann.version(key), "look_up_again"))
                         .brief())
                 .isEqualTo("400 body_invalid");
         assertThat(ann.resolve(key, "record_transfer", "\"moved_minor\":1").brief())
@@ -148,8 +148,8 @@ class OutflowsApiTest {
     }
 
     private Response resolvePayment(String resolution, String field) {
-        Caller ann = fixture.as("ann");
+        OperatorHttpClient ann = fixture.as("ann");
         String version = ann.get(payment).body().required("version").asString();
-        return ann.post(payment + "/resolutions", Caller.resolution(version, resolution, field));
+        return ann.post(payment + "/resolutions", OperatorHttpClient.resolution(version, resolution, field));
     }
 }

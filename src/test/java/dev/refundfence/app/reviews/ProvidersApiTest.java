@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Response;
+import dev.refundfence.app.reviews.OperatorHttpClient.Response;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.store.operations.FailoverMonitor;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class ProvidersApiTest {
     @AfterEach
     void serverIsTheOldOne() {
         fixture.sql
-                .sql("UPDATE database_identity SET unadopted = FALSE, lost_until = NULL, silent_since = NULL")
+                .sql("UPDATE database_identity SET unadopted = FALSE, lost_until = NULL, heartbeat_gap_from = NULL")
                 .update();
     }
 
@@ -96,15 +96,15 @@ class ProvidersApiTest {
 
     @Test
     void rate_limit_is_stored_and_shown() {
-        assertThat(put("ann", "{\"calls_per_second\":12.5,\"reason\":\"their limit\"}")
+        assertThat(put("ann", "{\"requests_per_second\":12.5,\"reason\":\"their limit\"}")
                         .body()
-                        .path("calls_per_second")
+                        .path("requests_per_second")
                         .asDouble())
                 .isEqualTo(12.5);
         assertThat(fixture.as("vera")
                         .get(LEDGER)
                         .body()
-                        .path("calls_per_second")
+                        .path("requests_per_second")
                         .asDouble())
                 .isEqualTo(12.5);
     }
@@ -115,14 +115,14 @@ class ProvidersApiTest {
             value = {
                 "vera | {\"sends_paused\":true,\"reason\":\"r\"} | 403 role_missing",
                 "rita | {\"sends_paused\":false,\"reason\":\"r\"} | 403 role_missing",
-                "rita | {\"calls_per_second\":5,\"reason\":\"r\"} | 403 role_missing",
-                "rita | {\"sends_paused\":true,\"calls_per_second\":5,\"reason\":\"r\"} | 403 role_missing",
+                "rita | {\"requests_per_second\":5,\"reason\":\"r\"} | 403 role_missing",
+                "rita | {\"sends_paused\":true,\"requests_per_second\":5,\"reason\":\"r\"} | 403 role_missing",
                 "ann | {\"sends_paused\":true} | 422 reason_missing",
                 "ann | {\"sends_paused\":false,\"changed_at\":\"today\",\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"reason\":\"r\"} | 400 body_invalid",
-                "ann | {\"calls_per_second\":0,\"reason\":\"r\"} | 400 body_invalid",
-                "ann | {\"calls_per_second\":-1,\"reason\":\"r\"} | 400 body_invalid",
-                "ann | {\"calls_per_second\":1e9,\"reason\":\"r\"} | 400 body_invalid",
+                "ann | {\"requests_per_second\":0,\"reason\":\"r\"} | 400 body_invalid",
+                "ann | {\"requests_per_second\":-1,\"reason\":\"r\"} | 400 body_invalid",
+                "ann | {\"requests_per_second\":1e9,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"sends_paused\":false,\"transfers_checked\":true,\"reason\":\"r\"} | 400 body_invalid",
                 "ann | {\"sends_paused\":true,\"new_database\":true,\"reason\":\"r\"} | 400 body_invalid",
             })
@@ -161,10 +161,10 @@ class ProvidersApiTest {
         String since = "2026-03-01T22:00:03Z";
         fixture.bean(FailoverMonitor.class).check();
         fixture.sql
-                .sql("UPDATE database_identity SET unadopted = TRUE, silent_since = '2026-03-01 22:00:03',"
-                        + " silent_until = '2026-03-02 07:00:00'")
+                .sql("UPDATE database_identity SET unadopted = TRUE, heartbeat_gap_from = '2026-03-01 22:00:03',"
+                        + " heartbeat_gap_until = '2026-03-02 07:00:00'")
                 .update();
-        assertThat(fixture.as("vera").get(LEDGER).body().path("silent_since").toString())
+        assertThat(fixture.as("vera").get(LEDGER).body().path("heartbeat_gap_from").toString())
                 .contains("2026-03-01T22:00:03");
         assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}")
                         .body()

@@ -17,7 +17,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
@@ -31,7 +31,7 @@ import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.ledger.LedgerProvider;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.SchemaAccess;
@@ -95,7 +95,7 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 final class ReviewApiFixture implements AutoCloseable {
 
     static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
-    static final Scope SHOP = new Scope("desk-shop");
+    static final Caller SHOP = new Caller("desk-shop");
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static final ProviderGateway LEDGER = new LedgerProvider()
@@ -276,8 +276,8 @@ final class ReviewApiFixture implements AutoCloseable {
         return context.getBean(type);
     }
 
-    Caller as(String operator) {
-        return new Caller(port(), operator, SECRET);
+    OperatorHttpClient as(String operator) {
+        return new OperatorHttpClient(port(), operator, SECRET);
     }
 
     int port() {
@@ -301,11 +301,11 @@ final class ReviewApiFixture implements AutoCloseable {
         String name = payment(minor, currency);
         AcceptAnswer.Accepted accepted =
                 (AcceptAnswer.Accepted) StoreFixture.intake(transactions, ReviewApiFixture::contract)
-                        .accept(new RefundRequest(
+                        .accept(new ValidRefundRequest(
                                 new RefundKey(SHOP, new OperationKey(name)),
                                 "pay-" + name,
                                 new Money(minor, currency),
-                                RefundRequest.Extras.NONE));
+                                ValidRefundRequest.Extras.NONE));
         toReview(accepted.refund().jobId(), NextAction.SEND);
         return name;
     }
@@ -334,7 +334,7 @@ final class ReviewApiFixture implements AutoCloseable {
                         new ProviderEvent(
                                 providerRefundId,
                                 new ProviderEvent.RefundRef(withOurKey ? providerKey(key) : null, providerRefundId),
-                                order -> new ProviderOutcome.Succeeded(providerRefundId),
+                                send -> new ProviderOutcome.Succeeded(providerRefundId),
                                 new Reply("ok", amount, "{}"),
                                 new ReportedRefund(
                                         providerRefundId,
@@ -360,7 +360,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 .claim(new RefundKey(SHOP, key), UUID.randomUUID(), null)
                 .fence();
         new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease)
-                .begin(fence, call, PaymentRead.NOT_READ, 0, order -> "request");
+                .begin(fence, call, PaymentRead.NOT_READ, 0, send -> "request");
         new ForcedWrites(new FencedWrites(transactions, "w", ReviewApiFixture::contract))
                 .review(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");

@@ -2,7 +2,7 @@ package dev.refundfence.app.reviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.reviews.Caller.Response;
+import dev.refundfence.app.reviews.OperatorHttpClient.Response;
 import dev.refundfence.core.NextAction;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -99,12 +99,12 @@ class ReviewApiTest {
 
     @Test
     void nobody_gets_in_without_the_right_password_and_other_paths_ask_for_none() {
-        Response wrong = new Caller(fixture.port(), "ann", "wrong").get("/operator/v1/reviews");
+        Response wrong = new OperatorHttpClient(fixture.port(), "ann", "wrong").get("/operator/v1/reviews");
 
         assertThat(wrong.brief()).isEqualTo("401 credentials_invalid");
         assertThat(wrong.raw().headers().firstValue("WWW-Authenticate")).hasValue("Basic realm=\"refunds operators\"");
         assertThat(wrong.raw().headers().firstValue("Set-Cookie")).isEmpty();
-        Caller nobody = new Caller(fixture.port(), "", "");
+        OperatorHttpClient nobody = new OperatorHttpClient(fixture.port(), "", "");
         assertThat(nobody.get("/operator/v1/reviews").status()).isEqualTo(401);
         assertThat(nobody.get("/operator/v1/nothing").status()).isEqualTo(401);
         assertThat(nobody.get("/webhooks/ledger").status()).isEqualTo(404);
@@ -138,7 +138,7 @@ class ReviewApiTest {
         assertThat(fixture.as("vera").get("/operator/v1/nothing").brief()).isEqualTo("404 not_found");
         assertThat(wrongMethod.brief()).isEqualTo("405 method_not_allowed");
         assertThat(wrongMethod.raw().headers().firstValue("Allow")).hasValue("POST");
-        assertThat(new Caller(fixture.port(), "", "").get("/webhooks/ledger").brief())
+        assertThat(new OperatorHttpClient(fixture.port(), "", "").get("/webhooks/ledger").brief())
                 .isEqualTo("404 not_found");
     }
 
@@ -326,7 +326,7 @@ class ReviewApiTest {
     @Test
     void approval_is_of_the_newest_proposal_and_of_the_effect_that_was_shown() {
         String key = fixture.lookedUp(5000, "TWD");
-        Caller bob = fixture.as("bob");
+        OperatorHttpClient bob = fixture.as("bob");
         long seen = confirm("ann", key).id();
         String effect = bob.get("/operator/v1/refunds/desk-shop/" + key)
                 .body()

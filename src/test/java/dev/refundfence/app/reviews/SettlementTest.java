@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Bringing a settlement file: who may, what is refused, and which lines become evidence. */
+/** Uploading a settlement file: who may, what is refused, and which lines become evidence. */
 @Tag("service")
 @Tag("slow")
 class SettlementTest {
@@ -46,10 +46,10 @@ class SettlementTest {
     void line_about_our_refund_is_kept_as_a_hint_and_reopens_its_review() {
         String key = fixture.inReview(900, "TWD");
 
-        bring(line(fixture.providerKey(key), 900, "succeeded"));
+        upload(line(fixture.providerKey(key), 900, "succeeded"));
 
         assertThat(evidence(key)).contains("\"kind\":\"settlement\"", "\"outcome\":\"succeeded\"");
-        assertThat(evidence(key)).contains("\"verified\":false", "\"unread\":true");
+        assertThat(evidence(key)).contains("\"is_proof\":false", "\"unread\":true");
         assertThat(fixture.state(key)).isEqualTo("ready");
     }
 
@@ -57,11 +57,11 @@ class SettlementTest {
     void same_file_again_is_the_same_file_and_the_same_line_in_another_file_is_no_new_evidence() {
         String key = fixture.inReview(900, "TWD");
         String line = line(fixture.providerKey(key), 900, "succeeded");
-        long first = bring(line);
+        long first = upload(line);
         String evidence = evidence(key);
 
-        assertThat(bring(line)).isEqualTo(first);
-        assertThat(bring(line + "\n")).isNotEqualTo(first);
+        assertThat(upload(line)).isEqualTo(first);
+        assertThat(upload(line + "\n")).isNotEqualTo(first);
         assertThat(evidence(key)).isEqualTo(evidence);
     }
 
@@ -112,16 +112,16 @@ class SettlementTest {
             assertThat(fixture.as("Bob").upload(PATH, "text/csv", colleagues).status())
                     .isEqualTo(202);
         }
-        fixture.as("ann").bring("ledger", first);
-        fixture.as("Bob").bring("ledger", colleagues);
-        fixture.as("ann").bring("ledger", second);
+        fixture.as("ann").upload("ledger", first);
+        fixture.as("Bob").upload("ledger", colleagues);
+        fixture.as("ann").upload("ledger", second);
     }
 
     @Test
     void line_with_another_amount_is_a_mismatch_and_never_a_success() {
         String key = fixture.inReview(900, "TWD");
 
-        bring(line(fixture.providerKey(key), 800, "succeeded"));
+        upload(line(fixture.providerKey(key), 800, "succeeded"));
 
         assertThat(evidence(key)).contains("\"outcome\":\"mismatch\"").doesNotContain("\"outcome\":\"succeeded\"");
     }
@@ -151,7 +151,7 @@ class SettlementTest {
     }
 
     @Test
-    void provider_must_be_known_a_viewer_brings_nothing_and_a_form_cannot_bring_a_file() {
+    void provider_must_be_known_a_viewer_uploads_nothing_and_a_form_cannot_upload_a_file() {
         String file = HEADER + line("k", 900, "failed");
 
         assertThat(fixture.as("ann")
@@ -246,12 +246,12 @@ class SettlementTest {
         assertThat(stored("killed")).isZero();
     }
 
-    private long bring(String lines) {
-        return fixture.as("ann").bring("ledger", HEADER + lines);
+    private long upload(String lines) {
+        return fixture.as("ann").upload("ledger", HEADER + lines);
     }
 
     private String reconcile(Path file, String... options) throws IOException {
-        Object[] arguments = Stream.concat(Stream.of("reconcile", "ledger", file), Stream.of(options))
+        Object[] arguments = Stream.concat(Stream.of("settlement", "ledger", file), Stream.of(options))
                 .toArray();
         return fixture.command(home, "ann", arguments);
     }

@@ -46,7 +46,7 @@ class StatementTest {
     private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
     private final ReviewApiFixture fixture = ReviewApiFixture.shared();
-    private final Caller ann = fixture.as("ann");
+    private final OperatorHttpClient ann = fixture.as("ann");
     private final SettlementFiles files = new SettlementFiles(fixture.bean(Transactions.class));
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class StatementTest {
         Path file = folder.resolve("report.csv");
         day.write(fixture.access, file, 1_200, 24);
 
-        day.check(statement(ann.bring(format.word(), Files.readString(file)), ""));
+        day.check(statement(ann.upload(format.word(), Files.readString(file)), ""));
 
         // Nine of the twelve kinds of fault have a line in the file that must be looked up.
         assertThat(count("provider_observations WHERE provider = '" + format.word() + "'"))
@@ -68,11 +68,11 @@ class StatementTest {
     void refund_that_came_back_before_it_was_booked_is_named_as_ours() throws SQLException {
         book("early", "failed", TEN_EUROS, 3);
         fixture.sql.sql("""
-                INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id, source, state, proven)
-                SELECT provider, provider_account, 'refund', 're_early', scope, payment_id, id, 'lookup', 'reversed', 'failed'
+                INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state, proven)
+                SELECT provider, provider_account, 'refund', 're_early', caller, payment_id, id, 'lookup', 'reversed', 'failed'
                 FROM refund_jobs WHERE provider = 'cards' AND operation_key = 'early'""").update();
 
-        long file = bring(refund("txn_early", "early", 3) + back("txn_early_back", "early", "10.00"));
+        long file = upload(refund("txn_early", "early", 3) + back("txn_early_back", "early", "10.00"));
 
         assertThat(differences(file, "early")).containsExactly("came_back");
         assertThat(statement(file, "").required("differences").findValuesAsString("operation_key"))
@@ -82,12 +82,12 @@ class StatementTest {
     @Test
     void overlapping_reports_are_not_twice_but_a_second_entry_in_another_file_is() throws SQLException {
         book("lap", "succeeded", TEN_EUROS, 3);
-        long balance = bring(refund("txn_lap", "lap", 3));
-        long payout = bring(charge(4) + refund("txn_lap", "lap", 3));
+        long balance = upload(refund("txn_lap", "lap", 3));
+        long payout = upload(charge(4) + refund("txn_lap", "lap", 3));
         assertThat(differences(balance, "lap")).isEmpty();
         assertThat(differences(payout, "lap")).isEmpty();
 
-        assertThat(differences(bring(refund("txn_again", "lap", 2)), "lap")).containsExactly("twice open");
+        assertThat(differences(upload(refund("txn_again", "lap", 2)), "lap")).containsExactly("twice open");
     }
 
     @Test
@@ -95,12 +95,12 @@ class StatementTest {
         book("slow-old", "succeeded", TEN_EUROS, 8);
         book("slow-young", "succeeded", TEN_EUROS, 6);
         book("slow-later", "succeeded", TEN_EUROS, 4);
-        long first = bring(charge(9) + charge(5));
+        long first = upload(charge(9) + charge(5));
         assertThat(differences(first, "slow")).containsExactly("missing open", "not_yet");
 
-        assertThat(differences(bring(charge(1)), "slow")).containsExactly("missing open", "not_yet", "not_yet");
+        assertThat(differences(upload(charge(1)), "slow")).containsExactly("missing open", "not_yet", "not_yet");
 
-        bring(refund("txn_slow", "slow-old", 8));
+        upload(refund("txn_slow", "slow-old", 8));
         assertThat(differences(first, "slow")).containsExactly("not_yet");
     }
 
@@ -108,7 +108,7 @@ class StatementTest {
     void since_leaves_out_what_is_older_in_the_file_and_in_the_books() throws SQLException {
         book("since-booked", "succeeded", TEN_EUROS, 14);
         book("since-agreeing", "succeeded", TEN_EUROS, 15);
-        long file = bring(refund("txn_s", "since-unknown", 15) + refund("txn_t", "since-agreeing", 15) + charge(10));
+        long file = upload(refund("txn_s", "since-unknown", 15) + refund("txn_t", "since-agreeing", 15) + charge(10));
         assertThat(differences(file, "since")).containsExactly("not_in_books open", "missing open");
 
         JsonNode later = statement(file, "?since=" + LocalDate.ofInstant(ago(12), ZoneOffset.UTC));
@@ -123,8 +123,8 @@ class StatementTest {
             throws SQLException {
         book("yen", "succeeded", new Money(1_600, "JPY"), 2);
 
-        bring(charge(3) + refund("txn_yen", "yen", 2));
-        long file = bring(refund("txn_yen", "yen", 2));
+        upload(charge(3) + refund("txn_yen", "yen", 2));
+        long file = upload(refund("txn_yen", "yen", 2));
 
         assertThat(differences(file, "yen")).isEmpty();
         assertThat(statement(file, "").path("amounts_not_compared").asLong()).isOne();
@@ -132,10 +132,10 @@ class StatementTest {
 
     @Test
     void failed_refund_is_open_until_a_later_file_has_its_return() {
-        long paid = bring(refund("txn_out", "undone", 2));
+        long paid = upload(refund("txn_out", "undone", 2));
         assertThat(differences(paid, "undone")).containsExactly("not_in_books open");
 
-        bring("txn_back," + time(1) + ",refund_failure,re_undone,10.00,eur\n");
+        upload("txn_back," + time(1) + ",refund_failure,re_undone,10.00,eur\n");
 
         assertThat(differences(paid, "undone")).containsExactly("came_back");
     }
@@ -148,7 +148,7 @@ class StatementTest {
                         + ",10.00,eur\n")
                 .collect(Collectors.joining());
 
-        long file = bring(refund("txn_far1", "far", 2) + between + refund("txn_far2", "far", 2));
+        long file = upload(refund("txn_far1", "far", 2) + between + refund("txn_far2", "far", 2));
 
         assertThat(differences(file, "far")).containsExactly("twice open");
     }
@@ -157,7 +157,7 @@ class StatementTest {
     void explanation_needs_the_open_difference_that_was_seen_and_a_reviewer_and_hides_no_later_one()
             throws SQLException {
         book("told", "succeeded", new Money(1_001, "EUR"), 2);
-        long file = bring(refund("txn_told", "told", 2));
+        long file = upload(refund("txn_told", "told", 2));
         String path = PATH + file + "/explanations";
         String body = explanation(file, "told");
 
@@ -172,9 +172,9 @@ class StatementTest {
                 .extracting(AuditLog.Entry::detail)
                 .containsOnlyOnce("cards, re_told, other_amount");
 
-        bring(refund("txn_told", "told", 2).replace("-10.00", "-1000.00"));
+        upload(refund("txn_told", "told", 2).replace("-10.00", "-1000.00"));
         assertThat(differences(file, "told")).containsExactly("other_amount open");
-        bring(refund("txn_told_again", "told", 1));
+        upload(refund("txn_told_again", "told", 1));
         assertThat(differences(file, "told")).containsExactly("twice open");
     }
 
@@ -186,9 +186,9 @@ class StatementTest {
         book(name, "failed", TEN_EUROS, 2);
         String plain =
                 "provider_key,provider_refund_id,amount_minor,currency,status\n" + name + ",re_" + name + ",1000,EUR,";
-        ann.bring("cards", plain + status);
+        ann.upload("cards", plain + status);
 
-        long real = bring(refund("txn_" + name, name, 2));
+        long real = upload(refund("txn_" + name, name, 2));
 
         assertThat(differences(real, name)).containsExactly(difference);
         assertThat(count(
@@ -201,7 +201,7 @@ class StatementTest {
         book("short", "returned", TEN_EUROS, 3);
         book("double", "returned", TEN_EUROS, 3);
 
-        long file = bring(refund("txn_short", "short", 3)
+        long file = upload(refund("txn_short", "short", 3)
                 + back("txn_short1", "short", "1.00")
                 + refund("txn_double", "double", 3)
                 + back("txn_double1", "double", "10.00")
@@ -222,7 +222,7 @@ class StatementTest {
                         "UPDATE outflows SET reversed_at = UTC_TIMESTAMP() - INTERVAL 10 DAY WHERE reference = 're_ancient'")
                 .update();
 
-        assertThat(differences(bring(charge(11) + charge(9)), "ancient")).containsExactly("missing open");
+        assertThat(differences(upload(charge(11) + charge(9)), "ancient")).containsExactly("missing open");
     }
 
     @Test
@@ -231,9 +231,9 @@ class StatementTest {
         book("apart-before", "succeeded", francs, 69);
         book("apart-within", "succeeded", francs, 65);
         book("apart-after", "succeeded", francs, 62);
-        bring(charge(70));
+        upload(charge(70));
 
-        JsonNode statement = statement(bring(charge(66) + charge(64)), "");
+        JsonNode statement = statement(upload(charge(66) + charge(64)), "");
 
         assertThat(statement.at("/totals/0/refunded_in_books/count").asLong()).isOne();
         assertThat(statement.at("/totals/0/carried_over/minor").asLong()).isEqualTo(700);
@@ -244,7 +244,7 @@ class StatementTest {
     void file_whose_storing_stopped_counts_for_nothing_until_it_is_brought_again() throws SQLException {
         book("half-1", "succeeded", TEN_EUROS, 11);
         book("half-2", "succeeded", TEN_EUROS, 11);
-        long other = bring(charge(12) + charge(10));
+        long other = upload(charge(12) + charge(10));
         String lines = refund("txn_h1", "half-1", 11) + refund("txn_h2", "half-2", 11);
         long stopped = crashAfterFirstLine(HEADER + lines, 2, "re_half-1");
 
@@ -253,7 +253,7 @@ class StatementTest {
         assertThat(ann.get(PATH + stopped + "/statement").brief()).isEqualTo("409 file_not_done");
         assertThat(differences(other, "half")).containsExactly("missing open", "missing open");
 
-        assertThat(bring(lines)).isEqualTo(stopped);
+        assertThat(upload(lines)).isEqualTo(stopped);
         assertThat(differences(other, "half")).isEmpty();
     }
 
@@ -287,8 +287,8 @@ class StatementTest {
         }
     }
 
-    private long bring(String lines) {
-        return ann.bring("cards", HEADER + lines);
+    private long upload(String lines) {
+        return ann.upload("cards", HEADER + lines);
     }
 
     private JsonNode statement(long file, String query) {

@@ -3,8 +3,8 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.operations.NamespaceBinding;
@@ -30,7 +30,7 @@ class AwayIT {
 
     private static Stack stack;
     private static Shop shop;
-    private static OrdersCaller caller;
+    private static IntakeClient caller;
     private static OperatorProbe operators;
 
     @Autowired
@@ -40,10 +40,10 @@ class AwayIT {
     static void start() {
 
         stack = SharedStack.STACK;
-        shop = Shop.at(stack, stack.client().scope());
+        shop = Shop.at(stack, stack.caller().caller());
         operators = new OperatorProbe(stack);
-        caller = new OrdersCaller(
-                stack.applicationUrl(), stack.client().scope(), stack.client().secret());
+        caller = new IntakeClient(
+                stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
     }
 
     @AfterAll
@@ -87,7 +87,7 @@ class AwayIT {
     @Test
     @Order(1)
     void night_with_everything_off_needs_one_answer_and_leaves_no_doubt() throws InterruptedException {
-        try (Shop tickets = Shop.at(stack, RefusalScene.SCOPE)) {
+        try (Shop tickets = Shop.at(stack, RefusalScene.CALLER)) {
             Map<String, Object> before = identity();
             RefusalScene ticket = RefusalScene.at(tickets, "adyen", "after-the-night", 4_500);
             shop.capture("pay-night", 1500, "TWD");
@@ -151,7 +151,7 @@ class AwayIT {
         synchronized (watch) {
             keys.forEach(key ->
                     assertThat(caller.refund(key, "pay-vanished", 100).brief()).isEqualTo("201 ready"));
-            keys.forEach(key -> lost.deleteRefund(stack.client().scope(), key));
+            keys.forEach(key -> lost.deleteRefund(stack.caller().caller(), key));
         }
 
         awaitPause("ledger");

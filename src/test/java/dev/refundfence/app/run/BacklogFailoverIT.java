@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 @Tag("cluster")
 class BacklogFailoverIT {
     private static final int REFUNDS = Integer.getInteger("cluster.backlog", 10_000);
-    // In calls a second. A refund takes two.
+    // In requests a second. A refund takes two.
     private static final int LIMIT = Integer.getInteger("cluster.limit", 50);
     private static final int CLIENTS = 8;
     // Longer than a claim's lease, and than an instance may send without a check.
@@ -90,9 +90,9 @@ class BacklogFailoverIT {
                 List.of(scene.stack.application(), scene.stack.addApplication(), scene.stack.addApplication());
         instances.stream().skip(1).forEach(Instance::launch);
         // Written directly, because registering them would take minutes.
-        String row = "('" + scene.stack.client().scope() + "', '#', 'stripe', 'acct_1/test', 'pi_#', 'EUR', "
+        String row = "('" + scene.stack.caller().caller() + "', '#', 'stripe', 'acct_1/test', 'pi_#', 'EUR', "
                 + 3 * AMOUNT + ", NOW(6))";
-        scene.query("INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id,"
+        scene.query("INSERT INTO payments (caller, payment_id, provider, provider_account, provider_payment_id,"
                 + " currency, captured_minor, created_at) VALUES "
                 + names.stream().map(name -> row.replace("#", name)).collect(Collectors.joining(", ")));
         names.forEach(name -> scene.stripe.capture("pi_" + name, 3 * AMOUNT, "eur"));
@@ -101,18 +101,18 @@ class BacklogFailoverIT {
             calls.add(System.nanoTime());
             scene.stripe.forgetKeys();
         });
-        scene.control("\"calls_per_second\":" + LIMIT);
+        scene.control("\"requests_per_second\":" + LIMIT);
         instances.forEach(Instance::awaitReady);
         return instances;
     }
 
     /** The instances take turns, and a request is repeated until one of them accepts it. */
     private CompletableFuture<Void> requestAll(List<Instance> instances, ExecutorService threads) {
-        var caller = scene.stack.client();
+        var caller = scene.stack.caller();
         List<RefundClient> clients = instances.stream()
                 .<RefundClient>map(instance -> new HttpRefundClient(
                         URI.create(instance.url()),
-                        caller.scope(),
+                        caller.caller(),
                         caller.secret(),
                         Duration.ofSeconds(10),
                         HttpClient.newHttpClient()))

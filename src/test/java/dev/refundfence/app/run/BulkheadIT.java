@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Instance;
@@ -48,7 +48,7 @@ class BulkheadIT {
 
     @Test
     void a_caller_with_many_disputes_of_one_payment_leaves_connections_to_the_others() throws SQLException {
-        OrdersCaller greedy = caller("disputes");
+        IntakeClient greedy = client("disputes");
         greedy.pay("contested", 100);
         String lost = "{\"disputed\":false,\"lost_dispute_id\":\"cb-%d\",\"lost_minor\":1}";
 
@@ -58,7 +58,7 @@ class BulkheadIT {
                 n -> greedy.post("/v1/payments/contested/dispute", null, lost.formatted(n))
                         .status(),
                 () -> {
-                    assertThat(caller("victim").pay("beside-disputes", 100).status())
+                    assertThat(client("victim").pay("beside-disputes", 100).status())
                             .isEqualTo(201);
                     assertThat(greedy.get("/v1/payments/contested").status()).isEqualTo(200);
                 });
@@ -78,7 +78,7 @@ class BulkheadIT {
                 lockOf("disputes", "hooked"),
                 10,
                 n -> StripeAccount.sendWebhook(PATIENT.url(), event.formatted(n)),
-                () -> assertThat(caller("victim").pay("beside-webhooks", 100).status())
+                () -> assertThat(client("victim").pay("beside-webhooks", 100).status())
                         .isEqualTo(201));
 
         assertThat(statuses).containsOnly(204);
@@ -98,7 +98,7 @@ class BulkheadIT {
                         ? RawRequest.call(url, "GET /operator/v1/settlements/999999/statement", password)
                         : RawRequest.call(url, "GET /desk/reconciliation/statement.txt?id=999999", session),
                 () -> {
-                    assertThat(caller("victim").get("/v1/refunds").status()).isEqualTo(200);
+                    assertThat(client("victim").get("/v1/refunds").status()).isEqualTo(200);
                     assertThat(RawRequest.call(url, "GET /desk/find", colleague))
                             .startsWith("HTTP/1.1 200");
                 });
@@ -109,9 +109,9 @@ class BulkheadIT {
     /** {@code waiter}: a LIKE pattern for the statements that wait for it. */
     private record Lock(String statement, String waiter) {}
 
-    private static Lock lockOf(String scope, String payment) {
+    private static Lock lockOf(String caller, String payment) {
         return new Lock(
-                "SELECT 1 FROM payments WHERE scope = '" + scope + "' AND payment_id = '" + payment + "' FOR UPDATE",
+                "SELECT 1 FROM payments WHERE caller = '" + caller + "' AND payment_id = '" + payment + "' FOR UPDATE",
                 "%FROM payments %" + payment + "%FOR UPDATE");
     }
 
@@ -150,7 +150,7 @@ class BulkheadIT {
                 .single();
     }
 
-    private static OrdersCaller caller(String scope) {
-        return new OrdersCaller(PATIENT.url(), scope, SharedStack.SECRET + scope);
+    private static IntakeClient client(String caller) {
+        return new IntakeClient(PATIENT.url(), caller, SharedStack.SECRET + caller);
     }
 }

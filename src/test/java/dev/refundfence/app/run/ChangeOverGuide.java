@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the commands of docs/how-to/change-over.md as the page prints them, in this folder and against the shared stack. */
 record ChangeOverGuide(Path folder) {
-    static final String SCOPE = "mover";
+    static final String CALLER = "mover";
 
     /** The page's only code block that contains this text. */
     static String block(String text) throws IOException {

@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.fake.FakeProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +27,11 @@ import tools.jackson.databind.JsonNode;
 class ChangeOverIT {
     private static final MovingShop.Result FLAWLESS = new MovingShop.Result(0, 0, 0);
 
-    /** The rate limit that {@link StandIn#environment} sets. */
-    private static final int CALLS_PER_SECOND = 100;
+    /** The rate limit that {@link FakeProvider#environment} sets. */
+    private static final int REQUESTS_PER_SECOND = 100;
 
     @AutoClose
-    private static final Shop RECORDS = Shop.at(SharedStack.STACK, ChangeOverGuide.SCOPE);
+    private static final Shop RECORDS = Shop.at(SharedStack.STACK, ChangeOverGuide.CALLER);
 
     @TempDir
     private Path folder;
@@ -43,7 +43,7 @@ class ChangeOverIT {
 
     @Test
     void the_pages_own_file_loads_and_its_repeated_request_pays_nothing() throws Exception {
-        StandIn adyen = Purchase.fake("adyen");
+        FakeProvider adyen = Purchase.fake("adyen");
         Instant longAgo = Instant.now().minus(Duration.ofDays(200));
         adyen.capture("V4HZ4RBFJGXXGN82", 10_000, "EUR");
         adyen.refundByOtherSystem("V4HZ4RBFJGXXGN82", 3_000, longAgo, false);
@@ -123,10 +123,10 @@ class ChangeOverIT {
                     result.lost(),
                     result.neededAPerson(),
                     shop.mostCallsInTenSeconds(),
-                    10 * CALLS_PER_SECOND);
+                    10 * REQUESTS_PER_SECOND);
             assertThat(shop.mostCallsInTenSeconds())
                     .as("the rate limit, and a burst of one second's worth")
-                    .isLessThanOrEqualTo(11 * CALLS_PER_SECOND);
+                    .isLessThanOrEqualTo(11 * REQUESTS_PER_SECOND);
             return result;
         }
     }

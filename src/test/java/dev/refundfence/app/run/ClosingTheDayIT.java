@@ -7,8 +7,8 @@ import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ClosingTheDayIT {
 
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
-    private static final String SCOPE = "review-shop";
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "review-shop";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
 
     @AutoClose
     @SuppressWarnings("UnusedVariable") // Lets commands find the stack until JUnit closes it.
@@ -39,7 +39,7 @@ class ClosingTheDayIT {
     @Test
     void line_closes_a_refund_whose_reply_was_lost_and_nothing_is_sent_again() throws IOException {
         capture("unheard");
-        STRIPE.injectFaults("pi_unheard", StandIn.Fault.REPLY_IS_LOST);
+        STRIPE.injectFaults("pi_unheard", FakeProvider.Fault.REPLY_IS_LOST);
         STRIPE.hideRefunds("pi_unheard", 1);
         STRIPE.beforeAnswering(
                 "pi_unheard", () -> STRIPE.beforeAnswering("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
@@ -47,7 +47,7 @@ class ClosingTheDayIT {
         SHOP.awaitState("unheard", "manual_review");
         Path report = report("unheard", "refund", "-15.00");
 
-        refunds("reconcile", "stripe", report);
+        refunds("settlement", "stripe", report);
 
         SHOP.awaitState("unheard", "succeeded");
         assertThat(SHOP.attempts("unheard"))
@@ -55,7 +55,7 @@ class ClosingTheDayIT {
                 .filteredOn(call -> call != null && call.startsWith("send"))
                 .hasSize(1);
         assertThat(STRIPE.moved("pi_unheard")).containsExactly(1500L);
-        assertThat(refunds("reconcile", "stripe", report))
+        assertThat(refunds("settlement", "stripe", report))
                 .containsPattern("15.00 EUR \\(1\\)")
                 .endsWith("Nothing is open.\nexit 0");
         assertThat(SHOP.differences()).isEmpty();
@@ -67,16 +67,16 @@ class ClosingTheDayIT {
         SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
         SHOP.awaitState("agreed", "succeeded");
 
-        assertThat(refunds("reconcile", "stripe", report("agreed", "refund", "-15.00")))
+        assertThat(refunds("settlement", "stripe", report("agreed", "refund", "-15.00")))
                 .endsWith("exit 0");
         assertThat(SHOP.evidence("agreed")).noneMatch(evidence -> evidence.startsWith("settlement"));
 
         STRIPE.setStatus("pi_agreed", "failed");
         Path returned = report("agreed", "refund_failure", "15.00");
-        refunds("reconcile", "stripe", returned);
+        refunds("settlement", "stripe", returned);
 
         SHOP.awaitState("agreed", "returned");
-        assertThat(refunds("reconcile", "stripe", returned))
+        assertThat(refunds("settlement", "stripe", returned))
                 .contains("[came_back]: 1, of which 0 open")
                 .endsWith("exit 0");
     }
@@ -88,7 +88,7 @@ class ClosingTheDayIT {
         Path report = report("inreport", "refund", "-7.00");
 
         SHOP.awaitZero(
-                "open differences", () -> refunds("reconcile", "stripe", report).endsWith("exit 0") ? 0 : 1);
+                "open differences", () -> refunds("settlement", "stripe", report).endsWith("exit 0") ? 0 : 1);
 
         assertThat(new OperatorProbe(SharedStack.STACK)
                         .get("/orphans?limit=500")

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashIT {
 
     // High enough that no refund queues, which would add a claim and its pause points.
-    private static final double CALLS_PER_SECOND = 100;
+    private static final double REQUESTS_PER_SECOND = 100;
     private static final Pattern ONLY = Pattern.compile(System.getProperty("crash.only", ""));
 
     @TempDir
@@ -56,12 +56,12 @@ class CrashIT {
                 StackPlan.temporary(folder)
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
-                        .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
+                        .with("REFUNDS_PROVIDERS_LEDGER_REQUESTS_PER_SECOND", "" + REQUESTS_PER_SECOND)
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
                         .withProgram(PausePointServer.program()),
                 DatabaseStartup::migrate);
-        shop = Shop.at(stack, stack.client().scope());
+        shop = Shop.at(stack, stack.caller().caller());
         watch = new RefundProbe(stack);
         List<Instance> instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);
@@ -118,7 +118,7 @@ class CrashIT {
         assertThat(wrong).isEmpty();
         // A webhook may have reopened the last refund's review.
         Soak.awaitWebhooksSettled(stack, shop);
-        assertThat(Invariants.of(stack, CALLS_PER_SECOND).violations(System.out))
+        assertThat(Invariants.of(stack, REQUESTS_PER_SECOND).violations(System.out))
                 .isEmpty();
     }
 }

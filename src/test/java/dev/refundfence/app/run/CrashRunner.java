@@ -67,7 +67,7 @@ final class CrashRunner {
                 return "go";
             });
             // A webhook in between could cause another claim.
-            order(route, key, "webhook_never");
+            refundRequest(route, key, "webhook_never");
             probe.awaitRest(key);
             // The last pause point comes after the final write.
             logs.awaitEnd(key, route.steps().getLast(), 0);
@@ -81,7 +81,7 @@ final class CrashRunner {
         String key = nextKey();
         Trap trap = new Trap(cell.place(), arrival -> isOf(key, arrival));
         pausePoints.respondWith(trap);
-        order(cell.place().route(), key);
+        refundRequest(cell.place().route(), key);
         PausePointServer.Arrival caught = await(trap.caught());
         long since = System.nanoTime();
         faults.inject(cell.kind(), victim(caught), new FaultInjector.Held(key, cell.place(), trap::release));
@@ -142,14 +142,14 @@ final class CrashRunner {
         return arrival.refund().endsWith("/" + key);
     }
 
-    private void order(Route route, String key, String... extraFaults) {
+    private void refundRequest(Route route, String key, String... extraFaults) {
         shop.ledger()
                 .inject(
                         key,
                         Stream.concat(route.faults(), Stream.of(extraFaults)).toArray(String[]::new));
-        NewRefund order = new NewRefund(key, route == Route.REFUSED ? SETTLED : PAYMENT, new Money(100, "TWD"));
+        NewRefund request = new NewRefund(key, route == Route.REFUSED ? SETTLED : PAYMENT, new Money(100, "TWD"));
         // The request may never return, because the accept step is among those that are crashed.
-        var unused = CompletableFuture.runAsync(() -> shop.refunds().request(order));
+        var unused = CompletableFuture.runAsync(() -> shop.refunds().request(request));
     }
 
     private Instance victim(PausePointServer.Arrival caught) {

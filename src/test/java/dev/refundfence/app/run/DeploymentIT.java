@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EndToEndTest
 @Tag("slow")
 class DeploymentIT {
-    private static final String SCOPE = "shop";
+    private static final String CALLER = "shop";
 
     private final Stack stack = SharedStack.STACK;
 
@@ -26,7 +26,7 @@ class DeploymentIT {
         assertThat(testPayment("compose-1", "3000")).endsWith("exit 0");
         assertThat(testPayment("compose-1", "3000")).endsWith("exit 0");
 
-        try (Shop shop = Shop.at(stack, SCOPE)) {
+        try (Shop shop = Shop.at(stack, CALLER)) {
             shop.awaitState("refund-compose-1", "succeeded");
             assertThat(shop.movedAtLedger("compose-1")).containsExactly(3000L);
         }
@@ -58,7 +58,7 @@ class DeploymentIT {
                         "STACK_LEDGER_PORT", port(stack.ledger().url()),
                         "STACK_LEDGER_SECRET", stack.ledgerSecret(),
                         "STACK_APPLICATION_PORT", port(stack.applicationUrl()),
-                        "STACK_CLIENT_SECRET", stack.client().secret()));
+                        "STACK_CALLER_SECRET", stack.caller().secret()));
         Process process = script.redirectErrorStream(true).start();
         return new String(process.getInputStream().readAllBytes(), UTF_8) + "exit " + process.waitFor();
     }

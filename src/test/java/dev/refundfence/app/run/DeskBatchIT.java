@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DeskBatchIT {
 
-    private static final String SCOPE = "gallery";
+    private static final String CALLER = "gallery";
 
     // As Excel saves "CSV UTF-8" in Germany.
     private static final String HEADER =
@@ -33,7 +33,7 @@ class DeskBatchIT {
     @BeforeAll
     static void start() {
         DeskBrowser.assumeInstalled();
-        scene = new DeskScene(SCOPE);
+        scene = new DeskScene(CALLER);
     }
 
     @AfterAll
@@ -141,10 +141,10 @@ class DeskBatchIT {
         scene.shop.allowSendsTo("stripe", false);
         try (DeskBrowser ann = inChinese(scene.stack.operators().first());
                 DeskBrowser bob = inChinese(scene.stack.operators().second())) {
-            assertThat(upload(ann, "演唱會.csv", file.getBytes(Charset.forName("Big5")), "商店", "上傳並檢查")
+            assertThat(upload(ann, "演唱會.csv", file.getBytes(Charset.forName("Big5")), "呼叫端", "上傳並檢查")
                             .text())
                     .contains("整份檔案不受理", "CSV UTF-8");
-            awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "商店", "上傳並檢查"), "5 筆退款，共 NT$7,500");
+            awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "呼叫端", "上傳並檢查"), "5 筆退款，共 NT$7,500");
             assertThat(ann.text()).contains("金額必須大於零", "必須由其他人覆核");
 
             bob.open("/desk").follow("批次 演唱會.csv 待覆核").assertAccessible().picture("batch-preview-zh");
@@ -181,11 +181,11 @@ class DeskBatchIT {
     }
 
     private static DeskBrowser upload(DeskBrowser person, byte[] file) {
-        return upload(person, "summer-festival.csv", file, "Shop", "Upload and check");
+        return upload(person, "summer-festival.csv", file, "Caller", "Upload and check");
     }
 
     private static DeskBrowser upload(DeskBrowser person, String name, byte[] file, String shop, String button) {
-        person.open("/desk/batches/new").select(shop, SCOPE).tabTo(person.page.locator("#file"));
+        person.open("/desk/batches/new").select(shop, CALLER).tabTo(person.page.locator("#file"));
         person.page.setInputFiles("#file", new FilePayload(name, "text/csv", file));
         return person.press(button);
     }

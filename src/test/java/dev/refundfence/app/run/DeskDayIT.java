@@ -11,7 +11,7 @@ import com.microsoft.playwright.options.SelectOption;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.StackOperators.Operator;
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.fake.FakeProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -100,7 +100,7 @@ class DeskDayIT {
     @Order(2)
     void a_refund_whose_request_is_lost_is_called_neither_paid_nor_unpaid() {
         // The pause stops the resend, so the outcome stays unknown while the page is read.
-        scene.stripe.injectFaults(DeskScene.atStripe("return-20391"), StandIn.Fault.REQUEST_IS_LOST);
+        scene.stripe.injectFaults(DeskScene.atStripe("return-20391"), FakeProvider.Fault.REQUEST_IS_LOST);
         scene.stripe.beforeRefunding(payment -> scene.shop.allowSendsTo("stripe", false));
         try {
             scene.ask("return-20391", AMOUNT, "Never arrived");
@@ -198,7 +198,7 @@ class DeskDayIT {
                 .sql("UPDATE outbox_events SET delivered_at = NULL, dead_at = UTC_TIMESTAMP(6) ORDER BY id LIMIT 1")
                 .update();
         decide(
-                bob.open("/desk/payment?scope=web-shop&id=pay-return-20500")
+                bob.open("/desk/payment?caller=web-shop&id=pay-return-20500")
                         .unfold("Correct our records")
                         .choose("A transfer was made")
                         .type("Amount paid, in EUR", "1"),
@@ -211,7 +211,7 @@ class DeskDayIT {
                 .doesNotContainPattern("(refund|outside|batch)\\.[a-z]");
         assertThat(bob.open("/desk")
                         .follow("match no refund")
-                        .type("Reason", "another shop's")
+                        .type("Reason", "another caller's")
                         .press("Dismiss")
                         .text())
                 .contains("1 done.");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.StackOperators.Operator;
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,13 +21,13 @@ class DeskDifferenceIT {
     @Test
     void two_people_book_a_refund_from_the_reads_before_and_after_its_send() {
         DeskBrowser.assumeInstalled();
-        StandIn ecpay = SharedStack.OTHERS.get("ecpay");
+        FakeProvider ecpay = SharedStack.OTHERS.get("ecpay");
         String payment = ecpay.paymentId(20_377);
         try (DeskScene scene = new DeskScene("taipei-shop");
                 DeskBrowser chinese = DeskBrowser.inLanguage(scene.stack.applicationUrl(), "zh-TW");
                 DeskBrowser english = DeskBrowser.at(scene.stack.applicationUrl())) {
             ecpay.capture(payment, 400_000, "TWD");
-            ecpay.injectFaults(payment, StandIn.Fault.REPLY_IS_LOST);
+            ecpay.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
             scene.shop.register(
                     "order-20377",
                     new Payment.ProviderRef("ecpay", ecpay.settings().get("account"), payment),

@@ -34,7 +34,7 @@ import org.springframework.web.client.RestClient;
 @Tag("slow")
 class DeskFindIT {
 
-    private static final String SCOPE = "boutique";
+    private static final String CALLER = "boutique";
     private static final String SCRIPT = "<img src=x onerror=alert(1)>";
     private static final String ARN = "74012345678901234567890";
     private static final ZoneId TAIPEI = ZoneId.of("Asia/Taipei");
@@ -49,26 +49,26 @@ class DeskFindIT {
     static void refund() {
         DeskBrowser.assumeInstalled();
         stack = SharedStack.STACK;
-        shop = Shop.at(stack, SCOPE);
+        shop = Shop.at(stack, CALLER);
         SchemaAccess access = stack.applicationSchema();
         pool = Databases.pool(
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), "owner", 1);
         owner = new Transactions(pool);
-        List<NewRefund> orders = List.of(
-                order(7730, 990, "EUR", "order cancelled"),
-                order(7731, 4_237, "EUR", "missing part"),
-                order(7732, 129_900, "EUR", "returned unopened"),
-                order(7733, 12_800, "JPY", "late delivery"),
-                order(7734, 8_650, "USD", "wrong size"),
-                order(7735, 2_400, "EUR", SCRIPT));
-        for (NewRefund order : orders) {
+        List<NewRefund> requests = List.of(
+                refundRequest(7730, 990, "EUR", "order cancelled"),
+                refundRequest(7731, 4_237, "EUR", "missing part"),
+                refundRequest(7732, 129_900, "EUR", "returned unopened"),
+                refundRequest(7733, 12_800, "JPY", "late delivery"),
+                refundRequest(7734, 8_650, "USD", "wrong size"),
+                refundRequest(7735, 2_400, "EUR", SCRIPT));
+        for (NewRefund request : requests) {
             shop.capture(
-                    order.paymentId(),
-                    2 * order.amount().minor(),
-                    order.amount().currency());
-            shop.refunds().request(order);
+                    request.paymentId(),
+                    2 * request.amount().minor(),
+                    request.amount().currency());
+            shop.refunds().request(request);
         }
-        orders.forEach(order -> shop.awaitState(order.key(), "succeeded"));
+        requests.forEach(request -> shop.awaitState(request.key(), "succeeded"));
         reportReference("return-7731", ARN);
         reportReference("return-7735", SCRIPT);
         viewer = DeskBrowser.at(stack.applicationUrl()).logIn(SharedStack.VIEWER);
@@ -83,16 +83,16 @@ class DeskFindIT {
         }
     }
 
-    private static NewRefund order(int number, long minor, String currency, String reason) {
+    private static NewRefund refundRequest(int number, long minor, String currency, String reason) {
         return new NewRefund("return-" + number, "order-" + number, new Money(minor, currency), reason, Map.of());
     }
 
     private static void reportReference(String key, String reference) {
         owner.write(sql -> sql.execute(
                 "UPDATE provider_observations o JOIN refund_jobs j ON j.id = o.job_id SET o.bank_reference = ?"
-                        + " WHERE j.scope = ? AND j.operation_key = ?",
+                        + " WHERE j.caller = ? AND j.operation_key = ?",
                 reference,
-                SCOPE,
+                CALLER,
                 key));
     }
 
@@ -103,10 +103,10 @@ class DeskFindIT {
                 .toLocalDateTime();
         owner.write(sql -> sql.execute(
                 "UPDATE outflows b JOIN refund_jobs j ON j.id = b.job_id SET b.booked_at = ?, j.closed_at = ?"
-                        + " WHERE j.scope = ? AND j.operation_key = ?",
+                        + " WHERE j.caller = ? AND j.operation_key = ?",
                 time,
                 time,
-                SCOPE,
+                CALLER,
                 "return-" + number));
     }
 
@@ -122,7 +122,7 @@ class DeskFindIT {
         viewer.follow("Yesterday").assertAccessible().picture("find");
 
         // Other tests share the application, and soon after midnight their refunds are yesterday's too.
-        viewer.open(address + "&scope=" + SCOPE);
+        viewer.open(address + "&caller=" + CALLER);
 
         assertThat(viewer.text())
                 .contains(
@@ -132,9 +132,9 @@ class DeskFindIT {
                         ", 23:59 order-7734")
                 .doesNotContain("return-7735");
         owner.write(sql -> sql.execute(
-                "UPDATE refund_jobs SET reason = ? WHERE scope = ? AND operation_key = 'return-7730'",
+                "UPDATE refund_jobs SET reason = ? WHERE caller = ? AND operation_key = 'return-7730'",
                 "=cmd|' /C calc'!A0",
-                SCOPE));
+                CALLER));
         List<String> file = viewer.download("Export CSV");
         assertThat(file).hasSize(6);
         assertThat(file.getLast())
@@ -181,7 +181,7 @@ class DeskFindIT {
                         new ProviderEvent(
                                 "evt-7735",
                                 new ProviderEvent.RefundRef(null, SCRIPT),
-                                order -> elsewhere.outcome(),
+                                send -> elsewhere.outcome(),
                                 new Reply("succeeded", elsewhere.amount(), "{}"),
                                 elsewhere));
         dispute("dp_1", Dispute.Status.LOST, 300);
@@ -199,12 +199,12 @@ class DeskFindIT {
                         "Captured €48.00 Given back €24.00 On its way €0.00"
                                 + " Given back by others €5.00 Lost in disputes €3.00 Left €16.00")
                 .containsPattern("(.*" + Pattern.quote(SCRIPT) + "){3}");
-        assertThat(viewer.open("/desk/find?q=%22%3E%3Cimg+src%3Dx%3E&scope=%3Cimg+src%3Dx%3E")
+        assertThat(viewer.open("/desk/find?q=%22%3E%3Cimg+src%3Dx%3E&caller=%3Cimg+src%3Dx%3E")
                         .page
                         .locator("main img")
                         .count())
                 .isZero();
-        assertThat(viewer.open("/desk/payment?scope=web-shop&id=order-7735").text())
+        assertThat(viewer.open("/desk/payment?caller=web-shop&id=order-7735").text())
                 .contains("no such payment");
     }
 
@@ -223,7 +223,7 @@ class DeskFindIT {
         var operator = stack.operators().first();
         RestClient.create(stack.applicationUrl())
                 .post()
-                .uri("/operator/v1/refunds/boutique/return-7733/unwedge")
+                .uri("/operator/v1/refunds/boutique/return-7733/restart-workflow")
                 .headers(headers -> headers.setBasicAuth(operator.name(), operator.secret()))
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(Map.of("reason", "@" + SCRIPT))
@@ -241,6 +241,6 @@ class DeskFindIT {
                 .hasSize(2)
                 .last()
                 .asString()
-                .endsWith("+08:00," + operator.name() + ",unwedge,,boutique,return-7733,12800,JPY,'@" + SCRIPT + ",,");
+                .endsWith("+08:00," + operator.name() + ",restart_workflow,,boutique,return-7733,12800,JPY,'@" + SCRIPT + ",,");
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
-import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DeskLookUpIT {
 
-    private static final String SCOPE = "antiques";
+    private static final String CALLER = "antiques";
     private static final String ID = "Provider’s id of the payment";
-    private static final String ORDER = "The shop’s order number (optional)";
+    private static final String ORDER = "The caller’s order number (optional)";
 
     private static DeskScene scene;
     private static DeskBrowser ann;
@@ -29,7 +29,7 @@ class DeskLookUpIT {
     @BeforeAll
     static void logIn() {
         DeskBrowser.assumeInstalled();
-        scene = new DeskScene(SCOPE);
+        scene = new DeskScene(CALLER);
         ann = scene.ann();
     }
 
@@ -44,18 +44,18 @@ class DeskLookUpIT {
     @Test
     void support_refunds_an_unregistered_payment_and_first_sees_what_has_left_it() {
         String payment = "pi_neverregistered";
-        String charge = StandInStripe.chargeOf(payment);
+        String charge = FakeStripe.chargeOf(payment);
         scene.stripe.captureFirstPart(payment, 4_000, 10_000, "eur");
         scene.stripe.refundByOtherSystem(payment, 3_000, Instant.now().minus(Duration.ofDays(200)), false);
 
         ann.open("/desk/find?q=" + charge).follow("Look for a payment at the provider");
         assertThat(ann.assertAccessible().text()).contains("We cannot look for a payment at Adyen");
-        assertThat(ann.page.inputValue("#scope"))
-                .as("no shop is chosen in advance")
+        assertThat(ann.page.inputValue("#caller"))
+                .as("no caller is chosen in advance")
                 .isEmpty();
-        assertThat(submit(SCOPE, "lamp-1"))
+        assertThat(submit(CALLER, "lamp-1"))
                 .contains(
-                        "now registered for the shop antiques",
+                        "now registered for the caller antiques",
                         "Payment lamp-1",
                         "by others €30.00 Left €10.00",
                         "made no later than");
@@ -64,7 +64,7 @@ class DeskLookUpIT {
         assertThat(ann.press("Update from Stripe").assertAccessible().text())
                 .contains("Captured €100.00", "Left €70.00");
         assertThat(lookUp(charge, "gallery", "vase-1"))
-                .contains("already registered, for the shop antiques", "Payment lamp-1");
+                .contains("already registered, for the caller antiques", "Payment lamp-1");
 
         ann.follow("Refund this payment")
                 .type("Amount", "20")
@@ -87,33 +87,33 @@ class DeskLookUpIT {
         scene.stripe.capture("pi_lookuptaken", 5_000, "eur");
         scene.stripe.capture("pi_lookuplost", 5_000, "eur");
         scene.stripe.dispute("pi_lookuplost", "lost");
-        lookUp("pi_lookuptaken", SCOPE, "lamp-2");
+        lookUp("pi_lookuptaken", CALLER, "lamp-2");
 
-        assertThat(lookUp("pi_lookupnone", SCOPE, "")).contains("shows no captured payment with this id");
-        assertThat(lookUp("pi_lookuplost", SCOPE, "lamp-2")).contains("another payment with this order number");
+        assertThat(lookUp("pi_lookupnone", CALLER, "")).contains("shows no captured payment with this id");
+        assertThat(lookUp("pi_lookuplost", CALLER, "lamp-2")).contains("another payment with this order number");
         FormData form = FormData.create().set("provider", "stripe").set("id", "pi_lookuplost");
-        assertThat(post(form.set("scope", SCOPE))).contains("This form is out of date");
+        assertThat(post(form.set("caller", CALLER))).contains("This form is out of date");
         form = FormData.create()
                 .set("provider", "stripe")
                 .set("id", "pi_lookuplost")
-                .set("scope", "nobody");
+                .set("caller", "nobody");
         assertThat(post(form.set(
                         "_csrf", ann.page.locator("[name=_csrf]").first().inputValue())))
-                .contains("Choose a provider and a shop");
+                .contains("Choose a provider and a caller");
 
         ann.open("/desk/new-refund?payment=pi_lookuplost").follow("Look for a payment at the provider");
-        assertThat(submit(SCOPE, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
+        assertThat(submit(CALLER, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
     }
 
     @Test
     void an_update_does_not_hide_that_a_payment_without_keys_was_registered_in_the_wrong_unit() {
-        StandIn linePay = SharedStack.OTHERS.get("linepay");
+        FakeProvider linePay = SharedStack.OTHERS.get("linepay");
         String payment = linePay.paymentId(7_500_001);
         linePay.capture(payment, 150_000, "TWD");
         register("lamp-3", """
                 {"provider":"linepay","provider_payment_id":"%s","captured_minor":1500,"currency":"TWD"}""".formatted(payment));
 
-        assertThat(ann.open("/desk/payment?scope=antiques&id=lamp-3")
+        assertThat(ann.open("/desk/payment?caller=antiques&id=lamp-3")
                         .press("Update from")
                         .text())
                 .contains("already registered", "Captured NT$15 ");
@@ -140,7 +140,7 @@ class DeskLookUpIT {
                 .doesNotContain("Update from", "local:");
         assertThat(ann.open("/desk/find?q=lamp-4").text())
                 .contains("Given back in EUR €0.00", "Refunded earlier by another system €40.00");
-        assertThat(ann.open("/desk/find?scope=antiques&when=given_back").text()).doesNotContain("old-1", "old-2");
+        assertThat(ann.open("/desk/find?caller=antiques&when=given_back").text()).doesNotContain("old-1", "old-2");
     }
 
     private static String lookUp(String id, String shop, String order) {
@@ -150,7 +150,7 @@ class DeskLookUpIT {
 
     private static String submit(String shop, String order) {
         return ann.select("Provider", "Stripe")
-                .select("Shop", shop)
+                .select("Caller", shop)
                 .type(ORDER, order)
                 .press("Find and register")
                 .text();
@@ -166,7 +166,7 @@ class DeskLookUpIT {
     }
 
     private static void register(String payment, String body) {
-        var response = new OrdersCaller(scene.stack.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE)
+        var response = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
                 .put("/v1/payments/" + payment, body);
         assertThat(response.status()).as("%s", response).isEqualTo(201);
     }

@@ -26,7 +26,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("slow")
 class DeskNewRefundIT {
 
-    private static final String SCOPE = "gallery";
+    private static final String CALLER = "gallery";
     private static final String SCRIPT = "\"><img src=x onerror=alert(1)>";
 
     private static Stack stack;
@@ -38,7 +38,7 @@ class DeskNewRefundIT {
     static void logIn() {
         DeskBrowser.assumeInstalled();
         stack = SharedStack.STACK;
-        shop = Shop.at(stack, SCOPE);
+        shop = Shop.at(stack, CALLER);
         shop.capture("order-8001", 12_000, "EUR");
         ann = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first());
         bob = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().second());
@@ -75,7 +75,7 @@ class DeskNewRefundIT {
 
     @Test
     void one_refund_is_asked_for_once_however_often_it_is_sent_and_another_person_approves_it() {
-        ann.open("/desk/payment?scope=gallery&id=order-8001")
+        ann.open("/desk/payment?caller=gallery&id=order-8001")
                 .follow("Refund this payment")
                 .assertAccessible();
         String form = ann.page.url().substring(stack.applicationUrl().length());
@@ -92,7 +92,7 @@ class DeskNewRefundIT {
 
         assertThat(ann.press("Ask for this refund").text()).contains("once a second person has approved it");
         var again =
-                Map.of("step", "send", "scope", SCOPE, "payment", "order-8001", "amount", "45.50", "reason", "again");
+                Map.of("step", "send", "caller", CALLER, "payment", "order-8001", "amount", "45.50", "reason", "again");
         assertThat(post(ann, "/desk/new-refund?key=" + key, again)).contains("No second one was made");
         assertThat(ann.open(form).text()).contains("This form was already sent");
 
@@ -102,14 +102,14 @@ class DeskNewRefundIT {
                 .type("Reason", "again");
         assertThat(ann.press("Preview").text()).contains("already has a refund of the same amount");
 
-        String approval = "/desk/approval?scope=gallery&key=" + key;
+        String approval = "/desk/approval?caller=gallery&key=" + key;
         assertThat(ann.open(approval).text())
                 .contains("another person must approve")
                 .doesNotContain("Approve and send");
         String seen = ann.page.locator("[name=refund]").inputValue();
         assertThat(post(ann, "/desk/approvals/approve", Map.of("refund", seen)))
                 .contains("another person must approve");
-        assertThat(post(bob, "/desk/approvals/approve", Map.of("refund", SCOPE + "/" + key + "/0")))
+        assertThat(post(bob, "/desk/approvals/approve", Map.of("refund", CALLER + "/" + key + "/0")))
                 .contains("was not approved");
         assertThat(shop.attempts(key)).isEmpty();
 
@@ -129,7 +129,7 @@ class DeskNewRefundIT {
     void approver_is_told_of_a_refund_of_the_same_amount_however_late_or_buried_it_is() {
         shop.capture("order-8002", 10_000, "EUR");
         String waiting = "/desk/approvals?after=" + cursorOfNow();
-        String approval = "/desk/approval?scope=gallery&key=" + ask("order-8002", "40", "0001 \u202E");
+        String approval = "/desk/approval?caller=gallery&key=" + ask("order-8002", "40", "0001 \u202E");
         assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("same amount");
 
         shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));

@@ -6,7 +6,7 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DeskReconciliationIT {
 
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
-    private static final String SCOPE = "desk-shop";
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "desk-shop";
     private static final String HEADER =
             "balance_transaction_id,currency,gross,reporting_category,source_id,payment_intent_id\n";
 
@@ -46,7 +46,7 @@ class DeskReconciliationIT {
         try (var ann = DeskBrowser.at(STACK.applicationUrl())) {
             ann.logIn(STACK.operators().first()).follow("Reconciliation");
 
-            bring(ann, report).assertAccessible().picture("closing");
+            upload(ann, report).assertAccessible().picture("closing");
 
             assertThat(ann.text())
                     .contains("2 differences are open.", "EUR €86.00 3 refunds", "Another amount 1 open", "closing2")
@@ -61,7 +61,7 @@ class DeskReconciliationIT {
                     .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
             assertThat(ann.download("Download the statement")).contains("Nothing is open.");
             assertThat(ann.follow("Reconciliation").assertAccessible().text()).contains("payout.csv Stripe");
-            assertThat(ann.open("/desk/refund?scope=" + SCOPE + "&key=closing2").text())
+            assertThat(ann.open("/desk/refund?caller=" + CALLER + "&key=closing2").text())
                     .contains("A settlement file has €51.00 for this refund");
             assertThat(ann.follow("Audit log").text()).contains("payout.csv", "ticket 4711");
         }
@@ -77,13 +77,13 @@ class DeskReconciliationIT {
                 var vera = DeskBrowser.withoutJavaScript(STACK.applicationUrl())) {
             ann.logIn(STACK.operators().first()).open("/desk/reconciliation");
 
-            assertThat(bring(ann, HEADER + line("re_excel", "\"-15,00\"")).text())
+            assertThat(upload(ann, HEADER + line("re_excel", "\"-15,00\"")).text())
                     .contains("Nothing was stored, because 1 of 1 lines are wrong.", "Line 2: gross is '-15,00'")
                     .doesNotContain("take it anyway");
-            assertThat(bring(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
+            assertThat(upload(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
                     .contains("1 of 1 lines are wrong");
-            assertThat(bring(ann, strangers).text()).contains("seems to be of another account");
-            assertThat(bring(ann.toggle("take it anyway"), strangers).text())
+            assertThat(upload(ann, strangers).text()).contains("seems to be of another account");
+            assertThat(upload(ann.toggle("take it anyway"), strangers).text())
                     .contains("20 differences are open.")
                     .doesNotContain("re_<img/src=x>19");
             assertThat(ann.follow("More of “In the file").text()).contains("re_<img/src=x>19");
@@ -95,7 +95,7 @@ class DeskReconciliationIT {
         }
     }
 
-    private DeskBrowser bring(DeskBrowser desk, String report) throws IOException {
+    private DeskBrowser upload(DeskBrowser desk, String report) throws IOException {
         desk.select("Provider", "stripe")
                 .page
                 .getByLabel("Settlement file")
@@ -109,7 +109,7 @@ class DeskReconciliationIT {
 
     /** Returns Stripe's id of a booked refund of 15.00 EUR. */
     private static String refund(String key) {
-        try (Shop shop = Shop.at(STACK, SCOPE)) {
+        try (Shop shop = Shop.at(STACK, CALLER)) {
             STRIPE.capture("pi_" + key, 1500, "eur");
             shop.register(
                     "pay-" + key, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + key), new Money(1500, "EUR"));

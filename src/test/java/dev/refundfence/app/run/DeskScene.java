@@ -2,15 +2,15 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import java.util.Locale;
@@ -25,13 +25,13 @@ final class DeskScene implements AutoCloseable {
     static final String ARN = "74240615348001234567890";
 
     final Stack stack = SharedStack.STACK;
-    final StandInStripe stripe = SharedStack.STRIPE;
+    final FakeStripe stripe = SharedStack.STRIPE;
     final Shop shop;
-    private final String scope;
+    private final String caller;
 
-    DeskScene(String scope) {
-        this.scope = scope;
-        this.shop = Shop.at(stack, scope);
+    DeskScene(String caller) {
+        this.caller = caller;
+        this.shop = Shop.at(stack, caller);
     }
 
     DeskBrowser ann() {
@@ -45,7 +45,7 @@ final class DeskScene implements AutoCloseable {
     }
 
     String page(String name, String key) {
-        return "/desk/" + name + "?scope=" + scope + "&key=" + key;
+        return "/desk/" + name + "?caller=" + caller + "&key=" + key;
     }
 
     static String atStripe(String key) {
@@ -66,7 +66,7 @@ final class DeskScene implements AutoCloseable {
                 .isEqualTo(new Acceptance.Accepted());
     }
 
-    /** Paid as ordered, but Stripe names one minor unit more until {@link #rightAmount}. */
+    /** Paid as requested, but Stripe names one minor unit more until {@link #rightAmount}. */
     void wrongAmount(String key, Money amount, String reason) {
         stripe.overstateRefunds(atStripe(key), 1);
         ask(key, amount, reason);
@@ -75,9 +75,9 @@ final class DeskScene implements AutoCloseable {
                 "a review after the last look-up",
                 key,
                 () -> sql().sql("SELECT COUNT(*) FROM refund_jobs j JOIN outflows o ON o.job_id = j.id"
-                                + " WHERE j.scope = ? AND j.operation_key = ? AND j.state = 'manual_review'"
+                                + " WHERE j.caller = ? AND j.operation_key = ? AND j.state = 'manual_review'"
                                 + " AND o.state = 'confirmed' AND o.next_look_up_at IS NULL")
-                        .params(scope, key)
+                        .params(caller, key)
                         .query(Boolean.class)
                         .single());
     }
@@ -114,7 +114,7 @@ final class DeskScene implements AutoCloseable {
 
     /** Succeeded after a lost answer, with {@link #ARN}. */
     void refunded(String key, Money amount, String reason) {
-        stripe.injectFaults(atStripe(key), StandIn.Fault.REPLY_IS_LOST);
+        stripe.injectFaults(atStripe(key), FakeProvider.Fault.REPLY_IS_LOST);
         ask(key, amount, reason);
         shop.awaitState(key, "succeeded");
         tell(key, "\"destination_details\":{\"type\":\"card\",\"card\":{\"reference\":\"" + ARN + "\"}},");
@@ -134,8 +134,8 @@ final class DeskScene implements AutoCloseable {
     }
 
     void dispute(String key, boolean open) {
-        OrdersCaller caller = new OrdersCaller(stack.applicationUrl(), scope, SharedStack.SECRET + scope);
-        assertThat(caller.post("/v1/payments/pay-" + key + "/dispute", null, "{\"disputed\":" + open + "}")
+        IntakeClient client = new IntakeClient(stack.applicationUrl(), caller, SharedStack.SECRET + caller);
+        assertThat(client.post("/v1/payments/pay-" + key + "/dispute", null, "{\"disputed\":" + open + "}")
                         .status())
                 .isEqualTo(200);
     }

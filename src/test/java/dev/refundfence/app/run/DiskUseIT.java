@@ -28,11 +28,11 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 @Tag("files")
 class DiskUseIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final String SCOPE = "retention";
+    private static final String CALLER = "retention";
     private static final int REFUNDS = Integer.getInteger("disk.refunds", 2_000);
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -57,13 +57,13 @@ class DiskUseIT {
 
     private static PaymentScene requested() {
         String name = UUID.randomUUID().toString().replace("-", "");
-        var payment = new PaymentScene(SHOP, SCOPE, name, new Money(10_000, "EUR"));
+        var payment = new PaymentScene(SHOP, CALLER, name, new Money(10_000, "EUR"));
         SharedStack.STRIPE.capture(payment.atStripe(), 10_000, "eur");
         assertThat(payment.register("acct_1/test").status()).isEqualTo(201);
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","reason":"The customer has returned the shoes",\
                 "metadata":{"order":"A-1001"}}""".formatted(name);
-        assertThat(payment.caller().post("/v1/refunds", name, body).status()).isEqualTo(201);
+        assertThat(payment.client().post("/v1/refunds", name, body).status()).isEqualTo(201);
         return payment;
     }
 

@@ -2,29 +2,29 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Stripe's signed events open and close disputes of payments of 100.00 EUR. The stand-in would refund a disputed one. */
+/** Stripe's signed events open and close disputes of payments of 100.00 EUR. The fake would refund a disputed one. */
 @EndToEndTest
 @Tag("slow")
 class DisputesIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
-    private static final String SCOPE = "disputes";
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "disputes";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
-    private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
     void nothing_is_refunded_on_top_of_a_chargeback_whatever_the_shop_says_afterwards() {
@@ -86,8 +86,8 @@ class DisputesIT {
         assertThat(caller.get("/v1/payments/told").text("refundable_minor")).isEqualTo("6900");
     }
 
-    private OrdersCaller.Response refund(String key, String payment) {
-        return caller.post("/v1/refunds", key, OrdersCaller.refundBody(payment, 3_000, "EUR"));
+    private IntakeClient.Response refund(String key, String payment) {
+        return caller.post("/v1/refunds", key, IntakeClient.refundBody(payment, 3_000, "EUR"));
     }
 
     private static void takes(String payment) {

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class EventsIT {
 
-    private static final String SCOPE = "told-shop";
+    private static final String CALLER = "told-shop";
 
     private static Receiver receiver;
     private static Stack stack;
@@ -30,7 +30,7 @@ class EventsIT {
     static void start() {
         receiver = SharedStack.RECEIVER;
         stack = SharedStack.STACK;
-        shop = Shop.at(stack, SCOPE);
+        shop = Shop.at(stack, CALLER);
         operators = new OperatorProbe(stack);
     }
 

@@ -20,7 +20,7 @@ import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.TemporalCluster;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -51,7 +51,7 @@ final class FailoverScene implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-    final StandInStripe stripe = new StandInStripe();
+    final FakeStripe stripe = new FakeStripe();
     final Router router;
 
     /** Two nodes behind {@link #balancer}. Both are null {@link #withDevelopmentTemporal}. */
@@ -95,8 +95,8 @@ final class FailoverScene implements AutoCloseable {
                 DatabaseStartup::migrate);
         http = new HttpRefundClient(
                 URI.create(stack.applicationUrl()),
-                stack.client().scope(),
-                stack.client().secret());
+                stack.caller().caller(),
+                stack.caller().secret());
     }
 
     MysqlNode primary() {

@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,8 +16,8 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.HttpServerErrorException;
 import org.springframework.web.client.RestClient;
 
-/** Controls the ledger's injected faults (docs/reference/ledger.md) for the refunds of one scope, and reads what really moved. */
-record FaultyLedger(String scope, RestClient http) {
+/** Controls the ledger's injected faults (docs/reference/ledger.md) for the refunds of one caller, and reads what really moved. */
+record FaultyLedger(String caller, RestClient http) {
 
     /** The probability of each fault. With thirteen of them, about every third refund meets one. */
     private static final double RARELY = 0.03;
@@ -87,7 +87,7 @@ record FaultyLedger(String scope, RestClient http) {
 
     /** Changes a refund at the ledger: {@code ok} or {@code failed} for a pending one, {@code return} for a booked one. */
     void changeRefund(String operationKey, String change) {
-        call(HttpMethod.POST, "/status-changes", Map.of("scope", "refunds", "tx_id", keyOf(operationKey), "change", change));
+        call(HttpMethod.POST, "/status-changes", Map.of("caller", "refunds", "tx_id", keyOf(operationKey), "change", change));
     }
 
     /** What really moved under the refund's key, as {@code REFUND 1 x 1500}; empty if nothing did. */
@@ -121,7 +121,7 @@ record FaultyLedger(String scope, RestClient http) {
 
     /** The refund's provider key. */
     String keyOf(String operationKey) {
-        RefundKey key = new RefundKey(new Scope(scope), new OperationKey(operationKey));
+        RefundKey key = new RefundKey(new Caller(caller), new OperationKey(operationKey));
         return ProviderKey.derive(key, ProviderKey.MAX_LENGTH).value();
     }
 

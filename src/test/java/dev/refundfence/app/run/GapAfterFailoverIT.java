@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -167,9 +167,9 @@ class GapAfterFailoverIT {
         assertThat(isCancelShown(purchase)).isTrue();
         assertThat(isCancelShown(twin)).isFalse();
         assertThat(RefusalScene.desk()
-                        .open("/desk/refund?scope=" + Purchase.SCOPE + "&key=" + purchase.key("waits"))
+                        .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key("waits"))
                         .text())
-                .contains("The shop has cancelled this refund");
+                .contains("The caller has cancelled this refund");
 
         acceptGap();
         assertThat(purchase.awaitDecision("waits", TWO_HOURS)).isEqualTo("manual_review");

@@ -62,8 +62,8 @@ class GroupFailoverIT {
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget("127.0.0.1:" + scene.balancer.port())
                 .build());
-        var caller = scene.stack.client();
-        throughTemporal = new TemporalRefundClient(WorkflowClient.newInstance(stubs), caller.scope(), caller.secret());
+        var caller = scene.stack.caller();
+        throughTemporal = new TemporalRefundClient(WorkflowClient.newInstance(stubs), caller.caller(), caller.secret());
         networkOfThird = List.of(
                 new Router(scene.router.port(), Duration.ZERO), new Router(scene.balancer.port(), Duration.ZERO));
         second = scene.stack.addApplication();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("instances")
 class InstancesIT {
 
-    private static final double CALLS_PER_SECOND = 100;
+    private static final double REQUESTS_PER_SECOND = 100;
 
     @TempDir
     private static Path folder;
@@ -40,7 +40,7 @@ class InstancesIT {
                         // A ledger that is slow on a busy machine must not cause time-outs.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "9s"),
                 DatabaseStartup::migrate);
-        shop = Shop.at(stack, stack.client().scope());
+        shop = Shop.at(stack, stack.caller().caller());
         instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);
     }
@@ -73,7 +73,7 @@ class InstancesIT {
         assertThat(shop.irregularAttempts())
                 .as("takeovers, and calls that nobody heard the end of")
                 .isEmpty();
-        assertThat(Invariants.of(stack, CALLS_PER_SECOND).violations(System.out))
+        assertThat(Invariants.of(stack, REQUESTS_PER_SECOND).violations(System.out))
                 .isEmpty();
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
  */
 record InvariantQuery(String invariant, String holds, String sql) {
 
-    private static final String JOB = "CONCAT('job ', j.id, ' (', j.scope, '/', j.operation_key, ') ";
+    private static final String JOB = "CONCAT('job ', j.id, ' (', j.caller, '/', j.operation_key, ') ";
 
     /** The call results that must be stored as an observation. */
     private static final String REPLIES =

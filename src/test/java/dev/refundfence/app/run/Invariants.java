@@ -33,29 +33,29 @@ final class Invariants {
     private final JdbcClient ours;
     private final LedgerRecord ledger;
     private final JdbcClient application;
-    private final double callsPerSecond;
+    private final double requestsPerSecond;
 
     /**
      * Creates a checker for the two schemas.
      *
      * @param application connects as the application's database user
-     * @param callsPerSecond the ledger's rate limit; a burst of the same size is allowed on top
+     * @param requestsPerSecond the ledger's rate limit; a burst of the same size is allowed on top
      */
-    Invariants(DataSource refunds, DataSource ledger, DataSource application, double callsPerSecond) {
+    Invariants(DataSource refunds, DataSource ledger, DataSource application, double requestsPerSecond) {
         this.refunds = refunds;
         this.ours = JdbcClient.create(refunds);
         this.ledger = LedgerRecord.of(ledger);
         this.application = JdbcClient.create(application);
-        this.callsPerSecond = callsPerSecond;
+        this.requestsPerSecond = requestsPerSecond;
     }
 
-    static Invariants of(Stack stack, double callsPerSecond) {
+    static Invariants of(Stack stack, double requestsPerSecond) {
         SchemaAccess schema = stack.applicationSchema();
         return new Invariants(
                 asOwner(schema),
                 asOwner(stack.ledgerSchema()),
                 new DriverManagerDataSource(schema.url(), schema.user(), schema.password()),
-                callsPerSecond);
+                requestsPerSecond);
     }
 
     static DataSource asOwner(SchemaAccess schema) {
@@ -140,10 +140,10 @@ final class Invariants {
     private List<String> differencesFromLedger() {
         Map<String, Refund> refunds = ours
                 .sql(
-                        "SELECT CONCAT(j.scope, '/', j.operation_key), j.provider_key, j.state, r.amount_minor, r.currency,"
+                        "SELECT CONCAT(j.caller, '/', j.operation_key), j.provider_key, j.state, r.amount_minor, r.currency,"
                                 + " SUBSTRING_INDEX(p.provider_payment_id, '/', -1) FROM refund_jobs j"
-                                + " JOIN payments p ON p.scope = j.scope AND p.payment_id = j.payment_id"
-                                + " LEFT JOIN outflows r ON r.scope = j.scope AND r.payment_id = j.payment_id"
+                                + " JOIN payments p ON p.caller = j.caller AND p.payment_id = j.payment_id"
+                                + " LEFT JOIN outflows r ON r.caller = j.caller AND r.payment_id = j.payment_id"
                                 + " AND r.job_id = j.id AND r.booked_at IS NOT NULL AND r.state = 'confirmed'")
                 .query((row, n) -> new Refund(
                         row.getString(1),
@@ -206,9 +206,9 @@ final class Invariants {
 
     private List<String> tooFast() {
         long most = ledger.mostInOneSecond();
-        return most <= 2 * callsPerSecond
+        return most <= 2 * requestsPerSecond
                 ? List.of()
-                : List.of(most + " calls arrived within a second, of " + callsPerSecond + " agreed");
+                : List.of(most + " calls arrived within a second, of " + requestsPerSecond + " agreed");
     }
 
     private List<String> changeable() {

@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 // Last of the classes that leave the servers running: if it fails, its look-ups go on for minutes.
 @Order(Integer.MAX_VALUE - 1)
 class LargePaymentsIT {
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
     /** Stripe lists the 900 refunds in ten pages. This leaves room for reading each payment several times. */
     private static final int MOST_CALLS = 200;
 

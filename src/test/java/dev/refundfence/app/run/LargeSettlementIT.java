@@ -87,7 +87,7 @@ class LargeSettlementIT {
                 "REFUNDS_OPERATOR_PASSWORD", stack.operators().first().secret());
         long started = System.nanoTime();
 
-        int status = Commands.start(login, output, "reconcile", provider, file, "--json")
+        int status = Commands.start(login, output, "settlement", provider, file, "--json")
                 .waitFor();
 
         List<String> lines = Files.readAllLines(output);

@@ -7,15 +7,15 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
-import dev.refundfence.services.StackClient;
+import dev.refundfence.services.StackCaller;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.job.FencedCalls;
@@ -34,7 +34,7 @@ class LateWorkerIT {
     private static final Money AMOUNT = new Money(3_000, "EUR");
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(SharedStack.STACK, StackClient.SCOPE);
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, StackCaller.CALLER);
 
     @AutoClose
     private static final RefundProbe PROBE = new RefundProbe(SharedStack.STACK);
@@ -62,7 +62,7 @@ class LateWorkerIT {
         ProviderGateway ledger = providers.get("ledger");
         Held held = claimed();
         var begun = (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, ledger::render);
-        ProviderGateway.ProviderResult reply = ledger.send(begun.order(), begun.sending());
+        ProviderGateway.ProviderResult reply = ledger.send(begun.send(), begun.sending());
 
         forceTakeoverAndAwaitSuccess(held);
         var result = new CallResult(held.key(), held.fence(), NextAction.SEND, reply.outcome(), reply.reply());
@@ -87,9 +87,9 @@ class LateWorkerIT {
     /** Accepts and claims a new refund. If its workflow claims it first, this tries another. */
     private Held claimed() {
         String name = "late-" + UUID.randomUUID().toString().substring(0, 8);
-        RefundKey key = new RefundKey(new Scope(StackClient.SCOPE), new OperationKey(name));
+        RefundKey key = new RefundKey(new Caller(StackCaller.CALLER), new OperationKey(name));
         SHOP.capture(name, 2 * AMOUNT.minor(), AMOUNT.currency());
-        intake.accept(new RefundRequest(key, name, AMOUNT, RefundRequest.Extras.NONE));
+        intake.accept(new ValidRefundRequest(key, name, AMOUNT, ValidRefundRequest.Extras.NONE));
         Fence fence = claims.claim(key, UUID.randomUUID(), null).fence();
         return fence == null ? claimed() : new Held(name, key, fence);
     }

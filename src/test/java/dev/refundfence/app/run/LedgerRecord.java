@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Reads the ledger's own records of our application, which is its client {@code refunds}. */
+/** Reads the ledger's own records of our application, which is its caller {@code refunds}. */
 record LedgerRecord(JdbcClient books) {
 
     private static final String MOVED =
-            " op = 'REFUND' AND scope = 'refunds' AND (refunded_minor > 0 OR status = 'RETURNED')";
+            " op = 'REFUND' AND caller = 'refunds' AND (refunded_minor > 0 OR status = 'RETURNED')";
 
     // When the ledger forgets a key, it keeps the entry under another tx_id.
     private static final String KEY =
@@ -47,7 +47,7 @@ record LedgerRecord(JdbcClient books) {
 
     /** The ids of the events that we acknowledged. */
     List<String> acknowledged() {
-        return books.sql("SELECT id FROM webhook_events WHERE scope = 'refunds' AND delivered_at IS NOT NULL")
+        return books.sql("SELECT id FROM webhook_events WHERE caller = 'refunds' AND delivered_at IS NOT NULL")
                 .query(String.class)
                 .list();
     }
@@ -60,7 +60,7 @@ record LedgerRecord(JdbcClient books) {
 
     /** The number of webhooks that wait for delivery. */
     long undelivered() {
-        return books.sql("SELECT COUNT(*) FROM webhook_events WHERE scope = 'refunds' AND next_try_at IS NOT NULL")
+        return books.sql("SELECT COUNT(*) FROM webhook_events WHERE caller = 'refunds' AND next_try_at IS NOT NULL")
                 .query(Long.class)
                 .single();
     }
@@ -72,7 +72,7 @@ record LedgerRecord(JdbcClient books) {
 
     /** The number of our refund requests that arrived. Covers the last minutes only, because the ledger prunes its nonces. */
     long refundRequests() {
-        return books.sql("SELECT COUNT(*) FROM request_nonces WHERE client = 'refunds' AND path = '/ledger/v1/refunds'")
+        return books.sql("SELECT COUNT(*) FROM request_nonces WHERE caller = 'refunds' AND path = '/ledger/v1/refunds'")
                 .query(Long.class)
                 .single();
     }
@@ -87,7 +87,7 @@ record LedgerRecord(JdbcClient books) {
     /** A histogram, in ascending order: calls per clock second to the number of such seconds. */
     Map<Long, Long> secondsByCalls() {
         Map<Long, Long> seconds = new TreeMap<>();
-        books.sql("SELECT COUNT(*) FROM request_nonces WHERE client = 'refunds' AND (path = '/ledger/v1/refunds'"
+        books.sql("SELECT COUNT(*) FROM request_nonces WHERE caller = 'refunds' AND (path = '/ledger/v1/refunds'"
                         + " OR path LIKE '/ledger/v1/transactions/%') GROUP BY FLOOR(UNIX_TIMESTAMP(seen_at))")
                 .query(Long.class)
                 .list()
@@ -99,7 +99,7 @@ record LedgerRecord(JdbcClient books) {
     long mostInOneSecond() {
         return books.sql("SELECT COALESCE(MAX(calls), 0) FROM (SELECT COUNT(*) OVER (ORDER BY UNIX_TIMESTAMP(seen_at)"
                         + " RANGE BETWEEN 1 PRECEDING AND CURRENT ROW) AS calls FROM request_nonces"
-                        + " WHERE client = 'refunds' AND (path = '/ledger/v1/refunds'"
+                        + " WHERE caller = 'refunds' AND (path = '/ledger/v1/refunds'"
                         + " OR path LIKE '/ledger/v1/transactions/%')) c")
                 .query(Long.class)
                 .single();

@@ -1,6 +1,6 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Stack;
 import java.io.UncheckedIOException;
@@ -23,12 +23,12 @@ final class Load implements AutoCloseable {
     private static final long BETWEEN_TRIES = Duration.ofMillis(200).toNanos();
 
     private final String name;
-    private final List<OrdersCaller> endpoints;
+    private final List<IntakeClient> endpoints;
     private final AtomicLong requested = new AtomicLong();
     private final ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
     private volatile boolean stopped;
 
-    private Load(String name, List<OrdersCaller> endpoints) {
+    private Load(String name, List<IntakeClient> endpoints) {
         this.name = name;
         this.endpoints = endpoints;
     }
@@ -39,10 +39,10 @@ final class Load implements AutoCloseable {
         Load load = new Load(
                 name,
                 instances.stream()
-                        .map(instance -> new OrdersCaller(
+                        .map(instance -> new IntakeClient(
                                 instance.url(),
-                                stack.client().scope(),
-                                stack.client().secret()))
+                                stack.caller().caller(),
+                                stack.caller().secret()))
                         .toList());
         IntStream.range(0, CALLERS).forEach(i -> load.callers.execute(load::requestRefunds));
         return load;
@@ -60,11 +60,11 @@ final class Load implements AutoCloseable {
     }
 
     private boolean isAccepted(long turn, long number) {
-        OrdersCaller endpoint = endpoints.get((int) (turn % endpoints.size()));
-        String refund = OrdersCaller.refundBody(name + "-pay-" + number % PAYMENTS, 1 + number % 1000, "TWD");
+        IntakeClient endpoint = endpoints.get((int) (turn % endpoints.size()));
+        String refund = IntakeClient.refundBody(name + "-pay-" + number % PAYMENTS, 1 + number % 1000, "TWD");
         try {
             // Without a time-out, a suspended instance would block all callers, leaving no refunds to take over.
-            int status = OrdersCaller.send(endpoint.signed("POST", "/v1/refunds", name + "-" + number, refund)
+            int status = IntakeClient.send(endpoint.signed("POST", "/v1/refunds", name + "-" + number, refund)
                             .timeout(REQUEST_TIMEOUT))
                     .status();
             return status == 200 || status == 201;

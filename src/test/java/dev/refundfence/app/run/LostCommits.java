@@ -23,16 +23,16 @@ record LostCommits(SchemaAccess schema) {
             "outbox_events");
 
     /** One transaction, which is tried again after a deadlock with the delivery of the refund's event. */
-    void deleteRefund(String scope, String operationKey) {
+    void deleteRefund(String caller, String operationKey) {
         var owner = new DatabaseLogin(schema.url(), schema.migrationUser(), schema.migrationPassword());
         try (var pool = Databases.pool(owner, "lose", 1)) {
             new Transactions(pool).write(sql -> {
                 long job = sql.fetchSingle(
-                                "SELECT id FROM refund_jobs WHERE scope = ? AND operation_key = ?", scope, operationKey)
+                                "SELECT id FROM refund_jobs WHERE caller = ? AND operation_key = ?", caller, operationKey)
                         .get(0, Long.class);
                 TABLES.forEach(table -> sql.execute("DELETE FROM " + table + " WHERE job_id = ?", job));
                 sql.execute(
-                        "UPDATE payments p JOIN refund_jobs j ON j.scope = p.scope AND j.payment_id = p.payment_id"
+                        "UPDATE payments p JOIN refund_jobs j ON j.caller = p.caller AND j.payment_id = p.payment_id"
                                 + " SET p.reserved_minor = 0, p.refunded_minor = 0 WHERE j.id = ?",
                         job);
                 return sql.execute("DELETE FROM refund_jobs WHERE id = ?", job);

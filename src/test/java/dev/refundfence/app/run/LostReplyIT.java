@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewPayment;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 @EndToEndTest
 class LostReplyIT {
 
-    private static final String SCOPE = "it-shop";
+    private static final String CALLER = "it-shop";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static Stack stack;
@@ -47,7 +47,7 @@ class LostReplyIT {
     static void start() {
         stack = SharedStack.STACK;
         numbers = Metrics.of(stack);
-        shop = Shop.at(stack, SCOPE);
+        shop = Shop.at(stack, CALLER);
     }
 
     @AfterAll
@@ -60,7 +60,7 @@ class LostReplyIT {
         shop.capture("pay-cut", 1500, "TWD");
         shop.ledger().inject("cut-1", "cut_reply times=1");
 
-        Acceptance answer = shop.refunds().request(order("cut-1", "pay-cut", 1500));
+        Acceptance answer = shop.refunds().request(refundRequest("cut-1", "pay-cut", 1500));
         Refund result = shop.refunds().await("cut-1", PATIENCE);
 
         assertThat(answer).isInstanceOf(Acceptance.Accepted.class);
@@ -77,11 +77,11 @@ class LostReplyIT {
         shop.ledger().inject("lean-1", "webhook_never");
         shop.awaitIdle();
 
-        new OrdersCaller(stack.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE).refund("lean-1", "pay-lean", 100);
+        new IntakeClient(stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER).refund("lean-1", "pay-lean", 100);
         shop.awaitState("lean-1", "succeeded");
 
         HistoryEvent start = shop.temporal
-                .fetchHistory("refund/" + SCOPE + "/lean-1")
+                .fetchHistory("refund/" + CALLER + "/lean-1")
                 .getEvents()
                 .getFirst();
         assertThat(start.getWorkflowExecutionStartedEventAttributes().getEagerExecutionAccepted())
@@ -94,7 +94,7 @@ class LostReplyIT {
         shop.ledger().inject("counted-1", "cut_reply times=1");
         double closed = numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\"");
 
-        shop.refunds().request(order("counted-1", "pay-counted", 800));
+        shop.refunds().request(refundRequest("counted-1", "pay-counted", 800));
         shop.refunds().await("counted-1", PATIENCE);
 
         assertThat(numbers.sum("refund_time_to_close_seconds_count{state=\"succeeded\""))
@@ -113,7 +113,7 @@ class LostReplyIT {
         shop.capture("pay-told", 700, "TWD");
         shop.ledger().inject("told-1", "cut_reply times=1");
 
-        shop.refunds().request(order("told-1", "pay-told", 700));
+        shop.refunds().request(refundRequest("told-1", "pay-told", 700));
         assertThat(shop.refunds().await("told-1", PATIENCE).state()).isEqualTo(State.SUCCEEDED);
 
         shop.awaitEvent("told-1");
@@ -132,16 +132,16 @@ class LostReplyIT {
     }
 
     @Test
-    void the_same_order_again_is_the_same_refund_even_after_it_closed() throws Exception {
+    void the_same_request_again_is_the_same_refund_even_after_it_closed() throws Exception {
         shop.capture("pay-again", 900, "TWD");
         RefundClient refunds = shop.refunds();
-        NewRefund order = order("again-1", "pay-again", 400);
+        NewRefund request = refundRequest("again-1", "pay-again", 400);
 
-        assertThat(refunds.request(order)).isInstanceOf(Acceptance.Accepted.class);
+        assertThat(refunds.request(request)).isInstanceOf(Acceptance.Accepted.class);
         refunds.await("again-1", PATIENCE);
 
-        assertThat(refunds.request(order)).isInstanceOf(Acceptance.AlreadyAccepted.class);
-        assertThat(refunds.request(order("again-1", "pay-again", 401))).isInstanceOf(Acceptance.Conflict.class);
+        assertThat(refunds.request(request)).isInstanceOf(Acceptance.AlreadyAccepted.class);
+        assertThat(refunds.request(refundRequest("again-1", "pay-again", 401))).isInstanceOf(Acceptance.Conflict.class);
         assertThat(shop.movedAtLedger("pay-again")).containsExactly(400L);
     }
 
@@ -154,7 +154,7 @@ class LostReplyIT {
                 .isInstanceOf(Registration.Refused.class);
         shop.allowSends(false);
         try {
-            shop.refunds().request(order("back-1", "pay-back", 900));
+            shop.refunds().request(refundRequest("back-1", "pay-back", 900));
             assertThat(shop.refunds().cancel("back-1")).isEqualTo(Cancellation.CANCELLED);
             assertThat(shop.refunds().await("back-1", PATIENCE).state()).isEqualTo(State.CANCELLED);
             assertThat(shop.booked("back-1")).isEqualTo("0, reserved 0");
@@ -164,18 +164,18 @@ class LostReplyIT {
         assertThat(shop.attempts("back-1")).isEmpty();
     }
 
-    private static NewRefund order(String key, String payment, long amount) {
+    private static NewRefund refundRequest(String key, String payment, long amount) {
         return new NewRefund(key, payment, new Money(amount, "TWD"));
     }
 
     @Test
     void identical_requests_through_both_doors_at_once_are_one_refund() throws Exception {
-        String scope = stack.client().scope();
-        OrdersCaller http =
-                new OrdersCaller(stack.applicationUrl(), scope, stack.client().secret());
-        try (Shop both = Shop.at(stack, scope)) {
+        String caller = stack.caller().caller();
+        IntakeClient http =
+                new IntakeClient(stack.applicationUrl(), caller, stack.caller().secret());
+        try (Shop both = Shop.at(stack, caller)) {
             both.capture("pay-both", 900, "TWD");
-            NewRefund order = new NewRefund("both-1", "pay-both", new Money(400, "TWD"));
+            NewRefund request = new NewRefund("both-1", "pay-both", new Money(400, "TWD"));
             AtomicInteger sent = new AtomicInteger();
             CyclicBarrier together = new CyclicBarrier(200);
 
@@ -185,7 +185,7 @@ class LostReplyIT {
                         .mapToObj(n -> threads.submit(() -> {
                             together.await();
                             return n % 2 == 0
-                                    ? both.refunds().request(order).getClass().getSimpleName()
+                                    ? both.refunds().request(request).getClass().getSimpleName()
                                     : statusOf(http, sent);
                         }))
                         .toList();
@@ -204,8 +204,8 @@ class LostReplyIT {
         }
     }
 
-    private static String statusOf(OrdersCaller http, AtomicInteger sent) {
-        var said = OrdersCaller.despiteOverload(() -> {
+    private static String statusOf(IntakeClient http, AtomicInteger sent) {
+        var said = IntakeClient.despiteOverload(() -> {
             sent.incrementAndGet();
             return http.refund("both-1", "pay-both", 400);
         });

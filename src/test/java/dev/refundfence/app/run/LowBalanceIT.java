@@ -1,10 +1,10 @@
 package dev.refundfence.app.run;
 
-import static dev.refundfence.app.run.RefusalScene.SCOPE;
+import static dev.refundfence.app.run.RefusalScene.CALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,7 +22,7 @@ class LowBalanceIT {
     private static final String FOR_SUPPORT = "once we have funded our account at the payment provider";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
 
     private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @EndToEndTest
 class LyingLedgerIT {
 
-    private static final String SCOPE = "it-misled";
+    private static final String CALLER = "it-misled";
     private static final long AMOUNT = 1500;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -28,7 +28,7 @@ class LyingLedgerIT {
 
     @BeforeAll
     static void start() {
-        shop = Shop.at(SharedStack.STACK, SCOPE);
+        shop = Shop.at(SharedStack.STACK, CALLER);
     }
 
     @AfterAll
@@ -130,7 +130,7 @@ class LyingLedgerIT {
 
         // The review waits until the unanswered send can no longer arrive.
         String payment = "misled-found-amount";
-        new PaymentRows(SCOPE, payment, "wallet-" + payment + "/" + payment).age(Duration.ofMinutes(11));
+        new PaymentRows(CALLER, payment, "wallet-" + payment + "/" + payment).age(Duration.ofMinutes(11));
 
         isReviewed("found-amount", "amount_mismatch", "REFUND 1 x 1500");
 
@@ -235,8 +235,8 @@ class LyingLedgerIT {
         // A retry waits while the send that lost its reply may still arrive.
         shop.updates
                 .sql("UPDATE refund_attempts SET called_at = called_at - INTERVAL 1 HOUR"
-                        + " WHERE job_id = (SELECT id FROM refund_jobs WHERE scope = ? AND operation_key = 'bounces')")
-                .param(SCOPE)
+                        + " WHERE job_id = (SELECT id FROM refund_jobs WHERE caller = ? AND operation_key = 'bounces')")
+                .param(CALLER)
                 .update();
         assertThat(shop.refunds().request(new NewRefund("again", "misled-bounces", new Money(AMOUNT, "TWD"))))
                 .isEqualTo(new Acceptance.Accepted());
@@ -246,7 +246,7 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_review_ends_without_a_person_once_the_provider_tells_the_ordered_amount() {
+    void a_review_ends_without_a_person_once_the_provider_tells_the_requested_amount() {
         asked("reopened", "webhook_late", "wrong_amount by_minor=1", "wrong_amount on=look_up by_minor=1");
         shop.awaitState("reopened", "manual_review");
 

@@ -14,7 +14,7 @@ final class ManyRefunds {
     private static final int BATCH = 50_000;
 
     private static final String JOBS = """
-            INSERT INTO refund_jobs (id, scope, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
+            INSERT INTO refund_jobs (id, caller, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
                 amount_minor, currency, reason, state, next_action, attempt, next_run_at, first_sent_at,
                 provider_refund_id, review_reason, failure_code, waits_for, approval_required, waiting_since, created_at, updated_at, closed_at,
                 moved_minor, ended_unpaid)
@@ -39,11 +39,11 @@ final class ManyRefunds {
 
     // Each selects from refund_jobs; "@jobs" stands for the batch.
     private static final List<String> OTHER_TABLES = List.of("""
-            INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id, currency, captured_minor, created_at)
-            SELECT scope, payment_id, provider, provider_account, CONCAT('pi_', payment_id), currency, 100000, created_at @jobs""", """
-            INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id, amount_minor, currency,
+            INSERT INTO payments (caller, payment_id, provider, provider_account, provider_payment_id, currency, captured_minor, created_at)
+            SELECT caller, payment_id, provider, provider_account, CONCAT('pi_', payment_id), currency, 100000, created_at @jobs""", """
+            INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, amount_minor, currency,
                 source, state, proven, counted_at, confirmed_at, booked_at, reversed_at)
-            SELECT provider, provider_account, 'refund', provider_refund_id, scope, payment_id, id, amount_minor, currency,
+            SELECT provider, provider_account, 'refund', provider_refund_id, caller, payment_id, id, amount_minor, currency,
                 'send', IF(state = 'returned', 'reversed', 'confirmed'), IF(state = 'returned', 'failed', 'succeeded'),
                 closed_at, closed_at, closed_at, IF(state = 'returned', closed_at, NULL)
             @jobs AND state IN ('succeeded', 'returned')""", """
@@ -52,30 +52,30 @@ final class ManyRefunds {
             INSERT INTO refund_transitions (job_id, attempt, to_state, cause, actor, at)
             SELECT id, 0, 'ready', 'accepted', 'caller shop', created_at @jobs""", """
             INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, job_id, attempt, provider_key,
-                provider_refund_id, outcome, verified, payload, received_at, bank_reference)
+                provider_refund_id, outcome, is_proof, payload, received_at, bank_reference)
             SELECT provider, provider_account, operation_key, 'send', id, 1, provider_key, provider_refund_id, 'succeeded', TRUE,
                 '{}', created_at, CONCAT('74', LPAD(id, 21, '0')) @jobs AND provider_refund_id IS NOT NULL""", """
-            INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
+            INSERT INTO review_resolutions (caller, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
                 evidence, reason, proposed_by, proposed_at)
-            SELECT scope, payment_id, id, attempt, request_hash, '', 'requested', 'send', 'send 15.00 EUR', '', '', 'ann', created_at
+            SELECT caller, payment_id, id, attempt, request_hash, '', 'requested', 'send', 'send 15.00 EUR', '', '', 'ann', created_at
             @jobs AND waits_for = 'held_approval'""", """
-            INSERT INTO review_resolutions (scope, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
+            INSERT INTO review_resolutions (caller, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
                 evidence, reason, proposed_by, proposed_at, approved_by, approved_at, applied_at)
-            SELECT scope, payment_id, id, 1, REPEAT('0', 64), REPEAT('0', 32), 'applied', 'send_again', 'send 1.00 EUR',
+            SELECT caller, payment_id, id, 1, REPEAT('0', 64), REPEAT('0', 32), 'applied', 'send_again', 'send 1.00 EUR',
                 REPEAT('e', 500), REPEAT('r', 500), 'ann', created_at, 'bob', created_at, created_at
             @jobs AND id % 100 = 50""", """
-            INSERT INTO operator_actions (operator, action, scope, operation_key, amount_minor, currency, reason, at)
-            SELECT 'cy', 'request_refund', scope, operation_key, amount_minor, currency, reason, created_at @jobs AND id % 100 = 13""", """
-            INSERT INTO operator_actions (operator, action, scope, operation_key, amount_minor, currency, detail, reason, evidence, at)
-            SELECT who, did, scope, operation_key, amount_minor, currency, 'send_again', REPEAT('r', 500), REPEAT('e', 500), created_at
+            INSERT INTO operator_actions (operator, action, caller, operation_key, amount_minor, currency, reason, at)
+            SELECT 'cy', 'request_refund', caller, operation_key, amount_minor, currency, reason, created_at @jobs AND id % 100 = 13""", """
+            INSERT INTO operator_actions (operator, action, caller, operation_key, amount_minor, currency, detail, reason, evidence, at)
+            SELECT who, did, caller, operation_key, amount_minor, currency, 'send_again', REPEAT('r', 500), REPEAT('e', 500), created_at
             FROM (SELECT 'ann' AS who, 'propose_resolution' AS did UNION SELECT 'bob', 'approve_resolution') steps,
-                (SELECT scope, operation_key, amount_minor, currency, created_at @jobs AND id % 100 = 50) reviewed""");
+                (SELECT caller, operation_key, amount_minor, currency, created_at @jobs AND id % 100 = 50) reviewed""");
 
     // File n has the ledger's bookings of n days ago. It lacks one refund in 500. One in 100 has another amount,
     // so that every day has one in a smaller run too.
     private static final List<String> FILES = List.of("""
             INSERT INTO settlement_files (id, provider, provider_account, sha256, format, name, refund_lines, period_from,
-                period_until, brought_by, brought_at, progress_at, stored_at, compared_at)
+                period_until, uploaded_by, uploaded_at, progress_at, stored_at, compared_at)
             WITH RECURSIVE days (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM days WHERE n < 40)
             SELECT n, 'ledger', 'default', LPAD(n, 64, '0'), 'plain', CONCAT(DATE(@now) - INTERVAL n DAY, '.csv'), 0,
                 DATE(@now) - INTERVAL n DAY, DATE(@now) - INTERVAL n - 1 DAY - INTERVAL 1 MICROSECOND, 'ann', @now, @now, @now, @now

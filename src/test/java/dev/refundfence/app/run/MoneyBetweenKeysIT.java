@@ -4,11 +4,11 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,19 +24,19 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Stories that once paid one debt twice or lost money from our records, although no key was paid twice. Each is judged by the
- * stand-in's own count, and prints one line. {@link PaymentReadIT} has those of payments that were registered wrongly.
+ * fake's own count, and prints one line. {@link PaymentReadIT} has those of payments that were registered wrongly.
  */
 @EndToEndTest
 @Tag("slow")
 class MoneyBetweenKeysIT {
 
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
-    private static final String SCOPE = "between";
+    private static final String CALLER = "between";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
     @AutoClose
     @SuppressWarnings("UnusedVariable") // While it is open, commands find the stack.
@@ -88,7 +88,7 @@ class MoneyBetweenKeysIT {
         PaymentScene payment = captured("wrongid", 40_000, "EUR");
         payment.refund(40_000, "succeeded");
 
-        payment.bringFalseLine(folder, 40_000);
+        payment.uploadFalseLine(folder, 40_000);
         payment.comesBack();
 
         assertThat(SHOP.events("wrongid")).endsWith("refund.returned");
@@ -177,7 +177,7 @@ class MoneyBetweenKeysIT {
         PaymentScene payment = captured("alone", 10_000, "CHF");
         payment.operatorAsks(4_000);
 
-        payment.bringFalseLine(folder, 4_000);
+        payment.uploadFalseLine(folder, 4_000);
         Response booking = payment.propose("confirm_succeeded", ",\"provider_refund_id\":\"re_false_alone\"");
 
         assertThat(booking.brief()).isEqualTo("409 not_applicable");
@@ -262,21 +262,21 @@ class MoneyBetweenKeysIT {
 
     @Test
     void a_chargeback_in_the_report_counts_at_once_and_is_open_until_stripe_confirms_it() throws IOException {
-        // Until the stand-in knows the payment, its reads answer nothing.
+        // Until the fake knows the payment, its reads answer nothing.
         PaymentScene payment = registered(scene("reported", 4_700, "EUR"));
         Path report = Files.writeString(folder.resolve("report.csv"), """
                 balance_transaction_id,currency,gross,reporting_category,source_id,charge_id,payment_intent_id
                 txn_reported,eur,-47.00,dispute,dp_pi_reported,ch_reported,pi_reported
                 """);
 
-        assertThat(refunds("reconcile", "stripe", report)).contains("[chargeback]: 1, of which 1 open", "exit 1");
+        assertThat(refunds("settlement", "stripe", report)).contains("[chargeback]: 1, of which 1 open", "exit 1");
         Response meanwhile = payment.ask("reported", 1_000);
         assertThat(meanwhile.brief()).isEqualTo("422 balance_undecided");
         STRIPE.dispute(payment.atStripe(), "lost");
         captureAtStripe(payment);
         payment.awaitRest();
 
-        assertThat(refunds("reconcile", "stripe", report)).endsWith("Nothing is open.\nexit 0");
+        assertThat(refunds("settlement", "stripe", report)).endsWith("Nothing is open.\nexit 0");
         ends(payment, "refund " + meanwhile.brief(), "Stripe moved [], refunded 0, outside 4700, refundable 0");
     }
 
@@ -309,7 +309,7 @@ class MoneyBetweenKeysIT {
         SHOP.await(
                 "the reason",
                 "konbini",
-                () -> payment.caller()
+                () -> payment.client()
                         .get("/v1/refunds/konbini")
                         .body()
                         .toString()
@@ -320,7 +320,7 @@ class MoneyBetweenKeysIT {
     }
 
     private static PaymentScene scene(String name, long minor, String currency) {
-        return new PaymentScene(SHOP, SCOPE, name, new Money(minor, currency));
+        return new PaymentScene(SHOP, CALLER, name, new Money(minor, currency));
     }
 
     private static PaymentScene captured(String name, long minor, String currency) {

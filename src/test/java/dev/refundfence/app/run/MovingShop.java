@@ -1,11 +1,11 @@
 package dev.refundfence.app.run;
 
-import static dev.refundfence.app.run.ChangeOverGuide.SCOPE;
+import static dev.refundfence.app.run.ChangeOverGuide.CALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.orders.OrdersCaller.Response;
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.fake.FakeProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -65,11 +65,11 @@ final class MovingShop implements AutoCloseable {
     record Result(long paidTwice, long lost, long neededAPerson) {}
 
     private final String provider;
-    private final StandIn fake;
+    private final FakeProvider fake;
     private final Shop records;
     private final ChangeOverGuide guide;
-    private final OrdersCaller caller =
-            new OrdersCaller(SharedStack.STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private final IntakeClient caller =
+            new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
     private final HttpClient webhooks =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -118,8 +118,8 @@ final class MovingShop implements AutoCloseable {
 
         assertThat(orphans()).isZero();
         assertThat(records.updates
-                        .sql("SELECT type FROM outbox_events WHERE scope = ? AND payload LIKE ?")
-                        .params(SCOPE, "%" + idPrefix + "%")
+                        .sql("SELECT type FROM outbox_events WHERE caller = ? AND payload LIKE ?")
+                        .params(CALLER, "%" + idPrefix + "%")
                         .query(String.class)
                         .list())
                 .isSubsetOf("outside.booked");
@@ -262,7 +262,7 @@ final class MovingShop implements AutoCloseable {
 
     /** Returns the status and the state. Repeats a request that is over the caller's rate limit, as the API tells callers to. */
     private String send(Request request) {
-        String body = OrdersCaller.refundBody(request.payment(), request.minor(), "EUR");
+        String body = IntakeClient.refundBody(request.payment(), request.minor(), "EUR");
         Response reply = caller.post("/v1/refunds", request.key(), body);
         for (int repeats = 0; reply.status() == 429 && repeats < 30; repeats++) {
             long seconds = reply.raw().headers().firstValueAsLong("Retry-After").orElseThrow();
@@ -310,8 +310,8 @@ final class MovingShop implements AutoCloseable {
 
     private long count(String table, String condition) {
         return records.updates
-                .sql("SELECT COUNT(*) FROM " + table + " WHERE scope = ? AND payment_id LIKE ? AND " + condition)
-                .params(SCOPE, idPrefix + "%")
+                .sql("SELECT COUNT(*) FROM " + table + " WHERE caller = ? AND payment_id LIKE ? AND " + condition)
+                .params(CALLER, idPrefix + "%")
                 .query(Long.class)
                 .single();
     }

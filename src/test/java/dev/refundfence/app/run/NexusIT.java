@@ -38,10 +38,10 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 public class NexusIT {
 
-    private static final String SCOPE = "nexus";
+    private static final String CALLER = "nexus";
 
     @AutoClose
-    private final Shop shop = Shop.at(SharedStack.STACK, SCOPE);
+    private final Shop shop = Shop.at(SharedStack.STACK, CALLER);
 
     @WorkflowInterface
     public interface TakeBack {
@@ -53,7 +53,7 @@ public class NexusIT {
     public static final class TakeBackImpl implements TakeBack {
         @Override
         public String run(String endpoint) {
-            var refunds = new NexusRefundClient(endpoint, SCOPE, SharedStack.SECRET + SCOPE);
+            var refunds = new NexusRefundClient(endpoint, CALLER, SharedStack.SECRET + CALLER);
             List<Object> heard = new ArrayList<>();
             // The refund that is kept carries the whole capture, and would not fit without it.
             var payment = new NewPayment("far", "ledger", "wallet-far/far", new Money(9_000, "EUR"));
@@ -61,7 +61,7 @@ public class NexusIT {
             heard.add(refunds.request(new NewRefund("undone", "far", new Money(100, "EUR"))));
             heard.add(refunds.status("never").isEmpty());
             try {
-                heard.add(new NexusRefundClient(endpoint, SCOPE, SharedStack.SECRET + "thief")
+                heard.add(new NexusRefundClient(endpoint, CALLER, SharedStack.SECRET + "thief")
                         .request(new NewRefund("undone", "far", new Money(100, "EUR"))));
             } catch (CredentialsRefusedException refused) {
                 heard.add("refused");

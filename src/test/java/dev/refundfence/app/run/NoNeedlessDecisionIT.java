@@ -2,15 +2,15 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInPayPal;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.core.Caller;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import java.time.Duration;
@@ -31,11 +31,11 @@ import tools.jackson.databind.JsonNode;
 @EndToEndTest
 @Tag("slow")
 class NoNeedlessDecisionIT {
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final Duration OVER_A_DAY = Duration.ofHours(25);
 
     @AutoClose
-    private static final RefundProbe PROBE = new RefundProbe(SharedStack.STACK, Purchase.SCOPE);
+    private static final RefundProbe PROBE = new RefundProbe(SharedStack.STACK, Purchase.CALLER);
 
     @Autowired
     private RefundIntake intake;
@@ -78,9 +78,9 @@ class NoNeedlessDecisionIT {
     /** Accepts and claims a refund as a worker does. If its workflow claims it first, this tries another payment. */
     private Purchase claimedByAStalledWorker(String provider) {
         Purchase purchase = Purchase.at(provider);
-        var key = new RefundKey(new Scope(Purchase.SCOPE), new OperationKey(purchase.key("unsent")));
-        intake.accept(new RefundRequest(
-                key, purchase.id(), new Money(3_000, purchase.currency()), RefundRequest.Extras.NONE));
+        var key = new RefundKey(new Caller(Purchase.CALLER), new OperationKey(purchase.key("unsent")));
+        intake.accept(new ValidRefundRequest(
+                key, purchase.id(), new Money(3_000, purchase.currency()), ValidRefundRequest.Extras.NONE));
         return claims.claim(key, UUID.randomUUID(), null).fence() == null
                 ? claimedByAStalledWorker(provider)
                 : purchase;
@@ -90,7 +90,7 @@ class NoNeedlessDecisionIT {
         purchase.fake().refundInDashboard(purchase.id(), 3_000);
         // A subscription's refunds cannot be listed. No look-up of ours can answer, and only the webhook tells of
         // support's refund.
-        if (purchase.fake() instanceof StandInPayPal payPal) {
+        if (purchase.fake() instanceof FakePayPal payPal) {
             payPal.captureSale(purchase.id(), 10_000, "EUR");
             purchase.deliver(purchase.lastEvent());
         }
@@ -158,9 +158,9 @@ class NoNeedlessDecisionIT {
     }
 
     @Test
-    void nobody_must_order_the_look_up_after_a_lost_request_to_mollie() {
+    void nobody_must_ask_for_the_look_up_after_a_lost_request_to_mollie() {
         Purchase purchase = Purchase.at("mollie");
-        purchase.fake().injectFaults(purchase.id(), StandIn.Fault.REQUEST_IS_LOST);
+        purchase.fake().injectFaults(purchase.id(), FakeProvider.Fault.REQUEST_IS_LOST);
         purchase.ask("lost", 3_000);
         assertThat(purchase.awaitDecision("lost", Duration.ofMinutes(20))).isEqualTo("manual_review");
 
@@ -192,7 +192,7 @@ class NoNeedlessDecisionIT {
         var refusalsLeft = new AtomicInteger(Integer.MAX_VALUE);
         STRIPE.beforeRefunding(payment -> {
             if (payment.equals(purchase.id()) && refusalsLeft.getAndDecrement() > 0) {
-                STRIPE.injectFaults(payment, StandIn.Fault.TOO_MANY_REQUESTS);
+                STRIPE.injectFaults(payment, FakeProvider.Fault.TOO_MANY_REQUESTS);
             }
         });
         PaymentRows.ageTable("provider_controls", OVER_A_DAY);

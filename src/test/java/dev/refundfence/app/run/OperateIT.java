@@ -29,7 +29,7 @@ class OperateIT {
     @BeforeAll
     static void start() {
         stack = SharedStack.STACK;
-        shop = Shop.at(stack, stack.client().scope());
+        shop = Shop.at(stack, stack.caller().caller());
         house = new CommandFixture(SharedStack.HOME, stack.addresses());
         watch = new RefundProbe(stack);
     }
@@ -49,10 +49,10 @@ class OperateIT {
                 .containsPattern("pause_reason +it moves house")
                 .endsWith("exit 0");
         try {
-            shop.refunds().request(order("held-1", "pay-held", 900));
-            assertThat(refunds("unwedge", "held-1")).contains("its run was ended, and another one started");
+            shop.refunds().request(refundRequest("held-1", "pay-held", 900));
+            assertThat(refunds("restart-workflow", "held-1")).contains("its run was ended, and another one started");
             assertThat(shop.state("held-1")).isEqualTo("ready");
-            shop.refunds().request(order("held-2", "pay-held-2", 900));
+            shop.refunds().request(refundRequest("held-2", "pay-held-2", 900));
             assertThat(refunds("cancel", "held-2"))
                     .containsPattern("state +cancelled")
                     .endsWith("exit 0");
@@ -68,10 +68,10 @@ class OperateIT {
         int many = 20;
         shop.capture("pay-slow", many, "TWD");
         assertThat(refunds("rate-limit", "ledger", 2, "--reason", "their new limit"))
-                .containsPattern("calls_per_second +2")
+                .containsPattern("requests_per_second +2")
                 .endsWith("exit 0");
         try {
-            IntStream.range(0, many).forEach(i -> shop.refunds().request(order("slow-" + i, "pay-slow", 1)));
+            IntStream.range(0, many).forEach(i -> shop.refunds().request(refundRequest("slow-" + i, "pay-slow", 1)));
             IntStream.range(0, many).forEach(i -> shop.awaitState("slow-" + i, "succeeded"));
         } finally {
             assertThat(refunds("rate-limit", "ledger", 100, "--reason", "it was a mistake"))
@@ -87,7 +87,7 @@ class OperateIT {
         shop.capture("pay-waits", 900, "TWD");
         shop.allowSends(false);
         try {
-            shop.refunds().request(order("waits-1", "pay-waits", 900));
+            shop.refunds().request(refundRequest("waits-1", "pay-waits", 900));
             assertThat(watch.reset("waits-1", "accept")).isTrue();
         } finally {
             shop.allowSends(true);
@@ -102,7 +102,7 @@ class OperateIT {
         shop.capture("pay-sent", 1500, "TWD");
         // The call is still open when the new run repeats it, and the key would not prevent a second refund.
         shop.ledger().inject("sent-1", "webhook_never", "delay_after ms=60000 times=1", "forget_key");
-        shop.refunds().request(order("sent-1", "pay-sent", 600));
+        shop.refunds().request(refundRequest("sent-1", "pay-sent", 600));
 
         shop.await("a reset to its send", "sent-1", () -> watch.reset("sent-1", "send"));
 
@@ -115,7 +115,7 @@ class OperateIT {
         return shop.refunds().await(key, Duration.ofMinutes(1)).state();
     }
 
-    private static NewRefund order(String key, String payment, long minor) {
+    private static NewRefund refundRequest(String key, String payment, long minor) {
         return new NewRefund(key, payment, new Money(minor, "TWD"));
     }
 }

@@ -2,8 +2,8 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
 import java.net.URI;
@@ -16,32 +16,32 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 record OperatorProbe(Stack stack) {
 
     private static final String HINTS = """
-            SELECT COUNT(*) FROM (SELECT scope, payment_id, overdue FROM outflows WHERE hint IS NOT NULL AND next_look_up_at IS NOT NULL
-                UNION ALL SELECT scope, payment_id, overdue FROM read_requests JOIN payments USING (provider, provider_account, provider_payment_id)
+            SELECT COUNT(*) FROM (SELECT caller, payment_id, overdue FROM outflows WHERE hint IS NOT NULL AND next_look_up_at IS NOT NULL
+                UNION ALL SELECT caller, payment_id, overdue FROM read_requests JOIN payments USING (provider, provider_account, provider_payment_id)
             ) o WHERE NOT o.overdue""";
 
     Response get(String path) {
-        return OrdersCaller.send(request(stack.operators().first(), path));
+        return IntakeClient.send(request(stack.operators().first(), path));
     }
 
     Response put(String path, String body) {
-        return OrdersCaller.send(request(stack.operators().first(), path)
+        return IntakeClient.send(request(stack.operators().first(), path)
                 .header("Content-Type", "application/json")
                 .PUT(HttpRequest.BodyPublishers.ofString(body)));
     }
 
     Response post(Operator operator, String path, String body) {
-        return OrdersCaller.send(request(operator, path)
+        return IntakeClient.send(request(operator, path)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
     /** Proposes on the refund's present version. {@code moreFields}: each with a comma before it. */
-    Response propose(String scope, String key, String resolution, String moreFields) {
-        String version = get("/refunds/" + scope + "/" + key).text("version");
+    Response propose(String caller, String key, String resolution, String moreFields) {
+        String version = get("/refunds/" + caller + "/" + key).text("version");
         return post(
                 stack.operators().first(),
-                "/reviews/" + scope + "/" + key + "/resolutions",
+                "/reviews/" + caller + "/" + key + "/resolutions",
                 "{\"resolution\":\"%s\",\"version\":\"%s\",\"evidence\":\"ticket\",\"reason\":\"seen\"%s}"
                         .formatted(resolution, version, moreFields));
     }
@@ -102,14 +102,14 @@ record OperatorProbe(Stack stack) {
     }
 
     /** Waits until no hint about the payment is being looked up, and each of its refunds is closed, held or in review. */
-    void awaitRest(Shop shop, String scope, String payment) {
+    void awaitRest(Shop shop, String caller, String payment) {
         // One statement, because the end of a look-up can reopen a review.
-        String busy = "SELECT (" + HINTS + " AND o.scope = ? AND o.payment_id = ?) + (SELECT COUNT(*) FROM refund_jobs"
-                + " WHERE scope = ? AND payment_id = ? AND state IN ('ready', 'running') AND waits_for NOT LIKE 'held%')";
+        String busy = "SELECT (" + HINTS + " AND o.caller = ? AND o.payment_id = ?) + (SELECT COUNT(*) FROM refund_jobs"
+                + " WHERE caller = ? AND payment_id = ? AND state IN ('ready', 'running') AND waits_for NOT LIKE 'held%')";
         shop.awaitZero(
                 "hints and refunds of " + payment + " that are in progress",
                 () -> owner().sql(busy)
-                        .params(scope, payment, scope, payment)
+                        .params(caller, payment, caller, payment)
                         .query(Long.class)
                         .single());
     }

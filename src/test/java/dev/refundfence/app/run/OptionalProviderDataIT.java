@@ -6,10 +6,10 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInPayPal;
+import dev.refundfence.core.Caller;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.payment.Payment;
@@ -29,13 +29,13 @@ import org.springframework.beans.factory.annotation.Autowired;
 @Tag("slow")
 class OptionalProviderDataIT {
 
-    private static final String SCOPE = "others";
+    private static final String CALLER = "others";
     private static final AtomicLong PAYMENTS = new AtomicLong(72_000);
-    private static final StandInPayPal PAYPAL = (StandInPayPal) SharedStack.OTHERS.get("paypal");
+    private static final FakePayPal PAYPAL = (FakePayPal) SharedStack.OTHERS.get("paypal");
     private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
 
     @AutoClose
     private static final HttpClient HTTP =
@@ -113,8 +113,8 @@ class OptionalProviderDataIT {
 
         SHOP.updates
                 .sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6), wake_at = NULL"
-                        + " WHERE scope = ? AND operation_key = ?")
-                .params(SCOPE, sale)
+                        + " WHERE caller = ? AND operation_key = ?")
+                .params(CALLER, sale)
                 .update();
 
         SHOP.awaitState(sale, "succeeded");
@@ -125,7 +125,7 @@ class OptionalProviderDataIT {
     @Test
     void a_lost_request_is_repeated_under_its_key_where_no_look_up_can_answer() {
         String sale = subscription();
-        PAYPAL.injectFaults(sale, StandIn.Fault.REQUEST_IS_LOST);
+        PAYPAL.injectFaults(sale, FakeProvider.Fault.REQUEST_IS_LOST);
 
         String refund = ask(sale, 3_000);
 
@@ -136,7 +136,7 @@ class OptionalProviderDataIT {
 
     @Test
     void an_ecpay_order_whose_record_has_no_gwsr_is_refunded() {
-        StandIn ecpay = SharedStack.OTHERS.get("ecpay");
+        FakeProvider ecpay = SharedStack.OTHERS.get("ecpay");
         String id = ecpay.paymentId(PAYMENTS.incrementAndGet());
         ecpay.capture(id, 100_000, "TWD");
         SHOP.register(
@@ -166,8 +166,8 @@ class OptionalProviderDataIT {
     /** Returns the name of both the payment and its refund. If its workflow claims it first, this tries another. */
     private String claimedByAStalledWorker() {
         String sale = subscription();
-        var key = new RefundKey(new Scope(SCOPE), new OperationKey(sale));
-        intake.accept(new RefundRequest(key, sale, new Money(3_000, "EUR"), RefundRequest.Extras.NONE));
+        var key = new RefundKey(new Caller(CALLER), new OperationKey(sale));
+        intake.accept(new ValidRefundRequest(key, sale, new Money(3_000, "EUR"), ValidRefundRequest.Extras.NONE));
         return claims.claim(key, UUID.randomUUID(), null).fence() == null ? claimedByAStalledWorker() : sale;
     }
 
@@ -176,24 +176,24 @@ class OptionalProviderDataIT {
     }
 
     private static String paymentAtTheOperatorApi(String sale) {
-        return OPERATORS.get("/payments/" + SCOPE + "/" + sale).body().toString();
+        return OPERATORS.get("/payments/" + CALLER + "/" + sale).body().toString();
     }
 
     /** The outflows that count and pay no refund of ours. */
     private static List<String> outsideOutflows(String sale) {
         return SHOP.updates
                 .sql("SELECT CONCAT_WS(' ', kind, state, amount_minor) FROM outflows"
-                        + " WHERE scope = ? AND payment_id = ? AND job_id IS NULL AND state <> 'reversed'")
-                .params(SCOPE, sale)
+                        + " WHERE caller = ? AND payment_id = ? AND job_id IS NULL AND state <> 'reversed'")
+                .params(CALLER, sale)
                 .query(String.class)
                 .list();
     }
 
     private static boolean isReadAfterItsHint(String sale) {
         return SHOP.updates
-                        .sql("SELECT COUNT(*) FROM outflows WHERE scope = ? AND payment_id = ? AND kind = 'unexplained'"
+                        .sql("SELECT COUNT(*) FROM outflows WHERE caller = ? AND payment_id = ? AND kind = 'unexplained'"
                                 + " AND (attempt > 3 OR state = 'reversed')")
-                        .params(SCOPE, sale)
+                        .params(CALLER, sale)
                         .query(Long.class)
                         .single()
                 > 0;
@@ -202,8 +202,8 @@ class OptionalProviderDataIT {
     private static List<String> lookUpNotes(String key) {
         return SHOP.updates
                 .sql("SELECT a.detail FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
-                        + " WHERE j.scope = ? AND j.operation_key = ? AND a.kind = 'reconcile'")
-                .params(SCOPE, key)
+                        + " WHERE j.caller = ? AND j.operation_key = ? AND a.kind = 'reconcile'")
+                .params(CALLER, key)
                 .query(String.class)
                 .list();
     }

@@ -9,10 +9,10 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInAdyen;
-import dev.refundfence.standin.Webhook;
+import dev.refundfence.core.Caller;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.Webhook;
 import dev.refundfence.store.payment.Payment;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -30,12 +30,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Adyen, PayPal and Mollie ask of the engine, through the running application. The stand-ins judge, and webhooks are sent by hand. */
+/** What Adyen, PayPal and Mollie ask of the engine, through the running application. The fakes judge, and webhooks are sent by hand. */
 @EndToEndTest
 @Tag("slow")
 class OtherProvidersIT {
 
-    private static final String SCOPE = "others";
+    private static final String CALLER = "others";
     private static final AtomicLong PAYMENTS = new AtomicLong();
 
     private static Shop shop;
@@ -45,17 +45,17 @@ class OtherProvidersIT {
     private record Scene(String provider, String name, String id) {
 
         static Scene at(String provider, String name) {
-            StandIn standIn = SharedStack.OTHERS.get(provider);
-            var scene = new Scene(provider, name, standIn.paymentId(PAYMENTS.incrementAndGet()));
-            standIn.capture(scene.id, 10_000, "EUR");
+            FakeProvider fake = SharedStack.OTHERS.get(provider);
+            var scene = new Scene(provider, name, fake.paymentId(PAYMENTS.incrementAndGet()));
+            fake.capture(scene.id, 10_000, "EUR");
             shop.register(
                     name,
-                    new Payment.ProviderRef(provider, standIn.settings().get("account"), scene.id),
+                    new Payment.ProviderRef(provider, fake.settings().get("account"), scene.id),
                     new Money(10_000, "EUR"));
             return scene;
         }
 
-        StandIn standIn() {
+        FakeProvider fake() {
             return SharedStack.OTHERS.get(provider);
         }
 
@@ -64,11 +64,11 @@ class OtherProvidersIT {
         }
 
         String lastEvent() {
-            return standIn().events().getLast();
+            return fake().events().getLast();
         }
 
         void tell(String event) throws InterruptedException {
-            assertThat(post(standIn().signed(event))).isBetween(200, 204);
+            assertThat(post(fake().signed(event))).isBetween(200, 204);
         }
 
         int post(Webhook webhook) throws InterruptedException {
@@ -78,8 +78,8 @@ class OtherProvidersIT {
         /** The payment's outflows, each as its kind and state. */
         List<String> outflows() {
             return shop.updates
-                    .sql("SELECT CONCAT(kind, ' ', state) FROM outflows WHERE scope = ? AND payment_id = ?")
-                    .params(SCOPE, name)
+                    .sql("SELECT CONCAT(kind, ' ', state) FROM outflows WHERE caller = ? AND payment_id = ?")
+                    .params(CALLER, name)
                     .query(String.class)
                     .list();
         }
@@ -87,8 +87,8 @@ class OtherProvidersIT {
         /** What left the payment besides its refunds. */
         long outside() {
             return shop.updates
-                    .sql("SELECT outside_minor FROM payments WHERE scope = ? AND payment_id = ?")
-                    .params(SCOPE, name)
+                    .sql("SELECT outside_minor FROM payments WHERE caller = ? AND payment_id = ?")
+                    .params(CALLER, name)
                     .query(Long.class)
                     .single();
         }
@@ -96,7 +96,7 @@ class OtherProvidersIT {
 
     @BeforeAll
     static void start() {
-        shop = Shop.at(SharedStack.STACK, SCOPE);
+        shop = Shop.at(SharedStack.STACK, CALLER);
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     }
 
@@ -108,9 +108,9 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_IS_LOST", "REPLY_IS_LOST"})
-    void at_adyen_the_resend_is_the_question(StandIn.Fault fault) throws InterruptedException {
+    void at_adyen_the_resend_is_the_question(FakeProvider.Fault fault) throws InterruptedException {
         Scene scene = Scene.at("adyen", "asks-" + fault);
-        scene.standIn().injectFaults(scene.id, fault);
+        scene.fake().injectFaults(scene.id, fault);
 
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
@@ -118,7 +118,7 @@ class OtherProvidersIT {
 
         shop.awaitState(scene.name, "succeeded");
         assertThat(shop.attempts(scene.name)).startsWith("send unknown");
-        assertThat(scene.standIn().moved(scene.id)).containsExactly(3_000L);
+        assertThat(scene.fake().moved(scene.id)).containsExactly(3_000L);
     }
 
     @ParameterizedTest
@@ -128,7 +128,7 @@ class OtherProvidersIT {
         scene.ask(order);
         shop.awaitAttempt(order, "send pending");
         String success = scene.lastEvent();
-        scene.standIn().returnRefunds(scene.id);
+        scene.fake().returnRefunds(scene.id);
         String failure = scene.lastEvent();
 
         if (order.equals("both-unread")) {
@@ -156,28 +156,28 @@ class OtherProvidersIT {
         String success = scene.lastEvent();
         scene.tell(success);
         shop.awaitState(scene.name, "succeeded");
-        scene.standIn().returnRefunds(scene.id);
+        scene.fake().returnRefunds(scene.id);
         scene.tell(scene.lastEvent());
         shop.awaitState(scene.name, "returned");
 
         scene.ask("fixed-2");
         String stopped = "SELECT COUNT(*) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
-                + " WHERE j.scope = ? AND j.operation_key = 'fixed-2' AND a.stop_reason = 'other_money_unconfirmed'";
+                + " WHERE j.caller = ? AND j.operation_key = 'fixed-2' AND a.stop_reason = 'other_money_unconfirmed'";
         shop.await(
                 "a stopped send",
                 "fixed-2",
-                () -> shop.updates.sql(stopped).param(SCOPE).query(Long.class).single() > 0);
+                () -> shop.updates.sql(stopped).param(CALLER).query(Long.class).single() > 0);
         scene.tell(success.replace("\"reason\":\"\"", "\"reason\":\"Transaction Auto-recaptured\""));
 
         assertThat(scene.outflows()).containsExactlyInAnyOrder("refund reversed", "refund confirmed");
         awaitCaseOfTheRead(scene);
         shop.await("its cancellation", "fixed-2", () -> shop.refunds().cancel("fixed-2") == Cancellation.CANCELLED);
-        assertThat(scene.standIn().moved(scene.id)).isEmpty();
+        assertThat(scene.fake().moved(scene.id)).isEmpty();
     }
 
     @Test
     void at_adyen_a_rejection_before_the_registration_and_a_partial_win_stop_sends_too() throws InterruptedException {
-        var adyen = (StandInAdyen) SharedStack.OTHERS.get("adyen");
+        var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
         early.tell(adyen.event("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
         shop.register(early.name, new Payment.ProviderRef("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
@@ -191,7 +191,7 @@ class OtherProvidersIT {
 
     @Test
     void at_adyen_a_success_that_is_dated_after_the_failure_stops_sends() throws InterruptedException {
-        var adyen = (StandInAdyen) SharedStack.OTHERS.get("adyen");
+        var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         Scene scene = Scene.at("adyen", "after-all");
         scene.tell(adyen.event("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
         assertThat(scene.outflows()).containsExactly("refund reversed");
@@ -203,13 +203,13 @@ class OtherProvidersIT {
 
     /** Adyen cannot be read, so a report that asks for a read stops the payment's sends until operators have looked. */
     private static void awaitCaseOfTheRead(Scene scene) {
-        String cases = "SELECT COUNT(*) FROM cases WHERE scope = ? AND payment_id = ? AND reason = 'payment_unread'";
+        String cases = "SELECT COUNT(*) FROM cases WHERE caller = ? AND payment_id = ? AND reason = 'payment_unread'";
         shop.await(
                 "its case",
                 scene.name,
                 () -> shop.updates
                                 .sql(cases)
-                                .params(SCOPE, scene.name)
+                                .params(CALLER, scene.name)
                                 .query(Long.class)
                                 .single()
                         == 1);
@@ -229,17 +229,17 @@ class OtherProvidersIT {
         shop.awaitState(scene.name, "succeeded");
 
         String reversal = scene.lastEvent().replace("CAPTURE.REFUNDED", "CAPTURE.REVERSED");
-        scene.standIn().dispute(scene.id, "CANCELED_BY_BUYER");
+        scene.fake().dispute(scene.id, "CANCELED_BY_BUYER");
         scene.tell(reversal);
         String lookedUp =
-                "SELECT MAX(attempt) FROM outflows WHERE scope = ? AND payment_id = 'taken' AND kind = 'unexplained'";
+                "SELECT MAX(attempt) FROM outflows WHERE caller = ? AND payment_id = 'taken' AND kind = 'unexplained'";
         shop.await(
                 "two reads",
                 scene.name,
-                () -> shop.updates.sql(lookedUp).param(SCOPE).query(Long.class).single() > 1);
+                () -> shop.updates.sql(lookedUp).param(CALLER).query(Long.class).single() > 1);
         assertThat(scene.outflows()).contains("unexplained reported");
 
-        scene.standIn().dispute(scene.id, "RESOLVED_BUYER_FAVOUR");
+        scene.fake().dispute(scene.id, "RESOLVED_BUYER_FAVOUR");
         shop.await("its explanation", scene.name, () -> scene.outflows().contains("unexplained reversed"));
     }
 
@@ -250,10 +250,10 @@ class OtherProvidersIT {
         shop.awaitAttempt(scene.name, "send pending");
         scene.tell(scene.lastEvent());
         shop.awaitState(scene.name, "succeeded");
-        String key = ProviderKey.derive(new RefundKey(new Scope(SCOPE), new OperationKey(scene.name)), 52)
+        String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
                 .value();
 
-        scene.tell(((StandInAdyen) scene.standIn())
+        scene.tell(((FakeAdyen) scene.fake())
                 .event("ANOTHERREFERENCE", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
 
         shop.awaitState(scene.name, "returned");
@@ -264,10 +264,10 @@ class OtherProvidersIT {
     @Test
     void at_adyen_a_reversal_under_a_key_that_a_failover_has_lost_stops_the_payment() throws InterruptedException {
         Scene scene = Scene.at("adyen", "lost-key");
-        String key = ProviderKey.derive(new RefundKey(new Scope(SCOPE), new OperationKey(scene.name)), 52)
+        String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
                 .value();
 
-        scene.tell(((StandInAdyen) scene.standIn())
+        scene.tell(((FakeAdyen) scene.fake())
                 .event("AREFERENCEOFITSOWN", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
 
         assertThat(readRequests(scene)).isOne();
@@ -285,11 +285,11 @@ class OtherProvidersIT {
     void at_adyen_webhooks_alone_settle_a_refund_from_the_dashboard() throws InterruptedException {
         Scene scene = Scene.at("adyen", "by-hand");
 
-        scene.standIn().refundInDashboard(scene.id, 2_000);
+        scene.fake().refundInDashboard(scene.id, 2_000);
         scene.tell(scene.lastEvent());
         assertThat(scene.outside()).isEqualTo(2_000);
 
-        scene.standIn().returnRefunds(scene.id);
+        scene.fake().returnRefunds(scene.id);
         scene.tell(scene.lastEvent());
         assertThat(scene.outside()).isZero();
     }
@@ -301,7 +301,7 @@ class OtherProvidersIT {
         Scene scene = Scene.at("adyen", "chargeback-" + order);
         List<String> events = new ArrayList<>();
         for (String code : List.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")) {
-            scene.standIn().dispute(scene.id, code);
+            scene.fake().dispute(scene.id, code);
             events.add(scene.lastEvent());
         }
 
@@ -316,10 +316,10 @@ class OtherProvidersIT {
     @Test
     void at_paypal_a_forged_body_under_a_genuine_signature_moves_nothing() throws InterruptedException {
         Scene scene = Scene.at("paypal", "forged");
-        scene.standIn().setInitialStatus(scene.id, "PENDING");
+        scene.fake().setInitialStatus(scene.id, "PENDING");
         scene.ask(scene.name);
         shop.awaitAttempt(scene.name, "send pending");
-        Webhook genuine = scene.standIn().signed(scene.lastEvent());
+        Webhook genuine = scene.fake().signed(scene.lastEvent());
         String paid = genuine.body().replace("PENDING", "COMPLETED");
 
         for (String lie : List.of(paid, paid.replace("COMPLETED", "FAILED"))) {
@@ -332,7 +332,7 @@ class OtherProvidersIT {
 
         assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 3000");
         assertThat(scene.outside()).isZero();
-        scene.standIn().setStatus(scene.id, "COMPLETED");
+        scene.fake().setStatus(scene.id, "COMPLETED");
         shop.awaitState(scene.name, "succeeded");
     }
 
@@ -341,11 +341,11 @@ class OtherProvidersIT {
         Scene scene = Scene.at("paypal", "token");
         scene.ask(scene.name);
         shop.awaitState(scene.name, "succeeded");
-        scene.standIn().advanceClock(Duration.ofHours(10));
+        scene.fake().advanceClock(Duration.ofHours(10));
         scene.ask("token-2");
         shop.awaitState("token-2", "succeeded");
 
-        scene.standIn().dispute(scene.id, "RESOLVED_BUYER_FAVOUR");
+        scene.fake().dispute(scene.id, "RESOLVED_BUYER_FAVOUR");
         scene.tell(scene.lastEvent());
 
         shop.await(
@@ -361,9 +361,9 @@ class OtherProvidersIT {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST_IS_LOST", "REPLY_IS_LOST"})
-    void at_mollie_a_worker_that_resumes_after_61_minutes_sends_nothing(StandIn.Fault fault) {
+    void at_mollie_a_worker_that_resumes_after_61_minutes_sends_nothing(FakeProvider.Fault fault) {
         Scene scene = Scene.at("mollie", "late-" + fault);
-        StandIn mollie = scene.standIn();
+        FakeProvider mollie = scene.fake();
         mollie.injectFaults(scene.id, fault);
         mollie.beforeAnswering(scene.id, () -> {
             // The worst case: no list shows the refund, and Mollie has forgotten both the key and the duplicate.
@@ -377,7 +377,7 @@ class OtherProvidersIT {
         shop.awaitState(scene.name, "manual_review");
         assertThat(shop.stateAndReason(scene.name)).endsWith("no_resend_guarantee");
         assertThat(shop.attempts(scene.name)).containsOnly("send unknown", "reconcile not_found");
-        assertThat(mollie.moved(scene.id)).hasSize(fault == StandIn.Fault.REPLY_IS_LOST ? 1 : 0);
+        assertThat(mollie.moved(scene.id)).hasSize(fault == FakeProvider.Fault.REPLY_IS_LOST ? 1 : 0);
     }
 
     @Test
@@ -389,19 +389,19 @@ class OtherProvidersIT {
         scene.ask("equal-2");
 
         String due =
-                "SELECT COUNT(*) FROM refund_jobs WHERE scope = ? AND operation_key = 'equal-2' AND state = 'ready'"
+                "SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND operation_key = 'equal-2' AND state = 'ready'"
                         + " AND next_action = 'send' AND next_run_at > UTC_TIMESTAMP() + INTERVAL 50 MINUTE";
         shop.await(
                 "a wait of an hour",
                 "equal-2",
-                () -> shop.updates.sql(due).param(SCOPE).query(Long.class).single() == 1);
-        scene.standIn().advanceClock(Duration.ofHours(1));
+                () -> shop.updates.sql(due).param(CALLER).query(Long.class).single() == 1);
+        scene.fake().advanceClock(Duration.ofHours(1));
         shop.updates
                 .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(), not_before = NULL"
-                        + " WHERE scope = ? AND operation_key = 'equal-2'")
-                .param(SCOPE)
+                        + " WHERE caller = ? AND operation_key = 'equal-2'")
+                .param(CALLER)
                 .update();
         shop.awaitState("equal-2", "succeeded");
-        assertThat(scene.standIn().moved(scene.id)).containsExactly(3_000L, 3_000L);
+        assertThat(scene.fake().moved(scene.id)).containsExactly(3_000L, 3_000L);
     }
 }

@@ -2,12 +2,12 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -20,13 +20,13 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class OutsideRefundsIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
-    private static final String SCOPE = "by-hand";
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "by-hand";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
-    private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
     void what_was_refunded_by_hand_is_not_refunded_again_without_a_word_and_is_refundable_once_it_comes_back() {
@@ -40,7 +40,7 @@ class OutsideRefundsIT {
         assertThat(refund("same", "dashboard", 3_000).status()).isEqualTo(201);
         SHOP.awaitState("same", "manual_review");
 
-        OrdersCaller.Response same = caller.get("/v1/refunds/same");
+        IntakeClient.Response same = caller.get("/v1/refunds/same");
         JsonNode outside = payment("dashboard").at("/outside/0");
         System.out.println(same.text("pending_reason") + "; " + outside + "; moved " + STRIPE.moved("pi_dashboard"));
         assertThat(same.text("review_reason")).isEqualTo("refunded_outside");
@@ -66,7 +66,7 @@ class OutsideRefundsIT {
             STRIPE.refundInDashboard("pi_listed", 2_000);
             SHOP.backdateSends("listed", "2 HOUR");
         });
-        STRIPE.injectFaults("pi_listed", StandIn.Fault.REQUEST_IS_LOST);
+        STRIPE.injectFaults("pi_listed", FakeProvider.Fault.REQUEST_IS_LOST);
 
         refund("listed", "listed", 3_000);
 
@@ -80,8 +80,8 @@ class OutsideRefundsIT {
         return caller.get("/v1/payments/" + payment).body();
     }
 
-    private OrdersCaller.Response refund(String key, String payment, long minor) {
-        return caller.post("/v1/refunds", key, OrdersCaller.refundBody(payment, minor, "EUR"));
+    private IntakeClient.Response refund(String key, String payment, long minor) {
+        return caller.post("/v1/refunds", key, IntakeClient.refundBody(payment, minor, "EUR"));
     }
 
     private static List<String> events(String payment) {

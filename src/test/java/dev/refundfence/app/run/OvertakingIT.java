@@ -63,8 +63,8 @@ class OvertakingIT {
         assertThat(hasWorkflow(last)).isTrue();
     }
 
-    private static void limitTo(int callsPerSecond) {
-        String body = "{\"calls_per_second\":" + callsPerSecond + ",\"reason\":\"a test\"}";
+    private static void limitTo(int requestsPerSecond) {
+        String body = "{\"requests_per_second\":" + requestsPerSecond + ",\"reason\":\"a test\"}";
         assertThat(new OperatorProbe(STACK).put("/providers/ledger", body).status())
                 .isEqualTo(200);
     }
@@ -74,8 +74,8 @@ class OvertakingIT {
     }
 
     // Over HTTP, because a request through Temporal is itself a workflow.
-    private static void ask(String scope, NewRefund refund) {
-        var client = new HttpRefundClient(URI.create(STACK.applicationUrl()), scope, SharedStack.SECRET + scope);
+    private static void ask(String caller, NewRefund refund) {
+        var client = new HttpRefundClient(URI.create(STACK.applicationUrl()), caller, SharedStack.SECRET + caller);
         assertThat(client.request(refund)).isInstanceOf(Acceptance.Accepted.class);
     }
 

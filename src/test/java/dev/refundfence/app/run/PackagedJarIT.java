@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.NewRefund;
@@ -12,7 +12,7 @@ import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackClient;
+import dev.refundfence.services.StackCaller;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
@@ -47,19 +47,19 @@ class PackagedJarIT {
         receiver = Receiver.open();
         Path folder = Folders.temporary("refunds-packaged");
         StackPlan plan = PAPER.install(folder, StackPlan.temporary(folder.resolve("stack")))
-                .with("REFUNDS_CLIENTS_SHOP_EVENTS_URL", "" + receiver.address())
-                .with("REFUNDS_CLIENTS_SHOP_EVENTS_SECRET", Receiver.SECRET);
+                .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + receiver.address())
+                .with("REFUNDS_CALLERS_SHOP_EVENTS_SECRET", Receiver.SECRET);
         stack = Stack.start(Progress.to(System.out), plan, DatabaseStartup::migrate);
     }
 
     @Test
     void a_plugins_refunds_are_paid_once_despite_lost_replies_and_one_webhook_returns_them_both() {
-        try (Shop shop = Shop.at(stack, StackClient.SCOPE)) {
-            var caller = new OrdersCaller(
-                    stack.applicationUrl(), StackClient.SCOPE, stack.client().secret());
+        try (Shop shop = Shop.at(stack, StackCaller.CALLER)) {
+            var caller = new IntakeClient(
+                    stack.applicationUrl(), StackCaller.CALLER, stack.caller().secret());
             for (String key : KEYS) {
                 shop.register(key, new Payment.ProviderRef("paper", "default", key), new Money(5_000, "EUR"));
-                caller.post("/v1/refunds", key, OrdersCaller.refundBody(key, 1_500, "EUR"));
+                caller.post("/v1/refunds", key, IntakeClient.refundBody(key, 1_500, "EUR"));
             }
             KEYS.forEach(key -> shop.awaitState(key, "succeeded"));
             List<ObjectNode> made = PAPER.refunds;
@@ -96,7 +96,7 @@ class PackagedJarIT {
 
     @Test
     void event_that_was_on_its_way_when_the_application_was_killed_comes_again_before_the_next_one() {
-        try (Shop shop = Shop.at(stack, StackClient.SCOPE)) {
+        try (Shop shop = Shop.at(stack, StackCaller.CALLER)) {
             shop.awaitZero("events that wait", shop::waitingEvents);
             CompletableFuture<Void> killed = new CompletableFuture<>();
             receiver.behaviour = Receiver.after(killed);

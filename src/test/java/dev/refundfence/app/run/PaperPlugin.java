@@ -17,7 +17,7 @@ import java.util.spi.ToolProvider;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The jar of {@code examples/provider}, and a stand-in for its provider that carries out every send and loses the reply. */
+/** The jar of {@code examples/provider}, and a fake for its provider that carries out every send and loses the reply. */
 final class PaperPlugin {
 
     static final String WEBHOOK_SECRET = "a secret";
@@ -25,7 +25,7 @@ final class PaperPlugin {
     /** The refunds that were made, in their order. */
     final List<ObjectNode> refunds = new CopyOnWriteArrayList<>();
 
-    /** Builds the jar in that folder, starts the stand-in, and adds both to the plan as the provider {@code paper}. */
+    /** Builds the jar in that folder, starts the fake, and adds both to the plan as the provider {@code paper}. */
     StackPlan install(Path folder, StackPlan plan) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -2,11 +2,11 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -16,18 +16,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a caller registers is not what Stripe knows of the payment. The stand-in would pay each of these refunds. */
+/** What a caller registers is not what Stripe knows of the payment. The fake would pay each of these refunds. */
 @EndToEndTest
 @Tag("slow")
 class PaymentReadIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
-    private static final String SCOPE = "reads";
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "reads";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
-    private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @AfterEach
     void our_books_never_contradict_themselves() {
@@ -127,14 +127,14 @@ class PaymentReadIT {
         assertThat(caller.get("/v1/payments/forty").body().path("outside")).isEmpty();
     }
 
-    private OrdersCaller.Response register(String payment, String atStripe, long minor, String currency) {
+    private IntakeClient.Response register(String payment, String atStripe, long minor, String currency) {
         return caller.put("/v1/payments/" + payment, """
                 {"provider":"stripe","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}\
                 """.formatted(atStripe, minor, currency));
     }
 
     private void refund(String key, String payment, long minor, String currency) {
-        assertThat(caller.post("/v1/refunds", key, OrdersCaller.refundBody(payment, minor, currency))
+        assertThat(caller.post("/v1/refunds", key, IntakeClient.refundBody(payment, minor, currency))
                         .status())
                 .isEqualTo(201);
     }

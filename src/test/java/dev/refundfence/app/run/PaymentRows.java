@@ -28,7 +28,7 @@ import org.jooq.Record;
  * All rows of one payment in the shared stack's database, for what no API can do: letting time pass, and losing commits. Tables and
  * columns are read from the server, so that a new one is included without a change here.
  */
-record PaymentRows(String scope, String paymentId, String providerPaymentId) {
+record PaymentRows(String caller, String paymentId, String providerPaymentId) {
 
     /** The columns that say when the application will next work on a row. */
     private static final Pattern SCHEDULE = Pattern.compile("(.*_)?due_at|next_run_at|next_look_up_at");
@@ -195,6 +195,6 @@ record PaymentRows(String scope, String paymentId, String providerPaymentId) {
     }
 
     private String ofPayment() {
-        return "(scope = '" + scope + "' AND payment_id = '" + paymentId + "')";
+        return "(caller = '" + caller + "' AND payment_id = '" + paymentId + "')";
     }
 }

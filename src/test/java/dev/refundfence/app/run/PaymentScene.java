@@ -3,13 +3,13 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,29 +17,29 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /** One payment at the shared stack's Stripe. Its name is also the key of its first refund. */
-record PaymentScene(Shop shop, String scope, String name, Money captured) {
+record PaymentScene(Shop shop, String caller, String name, Money captured) {
 
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
 
     String atStripe() {
         return "pi_" + name;
     }
 
-    OrdersCaller caller() {
-        return new OrdersCaller(STACK.applicationUrl(), scope, SharedStack.SECRET + scope);
+    IntakeClient client() {
+        return new IntakeClient(STACK.applicationUrl(), caller, SharedStack.SECRET + caller);
     }
 
     Response register(String account) {
-        return caller().put("/v1/payments/" + name, """
+        return client().put("/v1/payments/" + name, """
                 {"provider":"stripe","provider_account":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}\
                 """.formatted(
                         account, atStripe(), captured.minor(), captured.currency()));
     }
 
     Response ask(String key, long minor) {
-        return caller().post("/v1/refunds", key, OrdersCaller.refundBody(name, minor, captured.currency()));
+        return client().post("/v1/refunds", key, IntakeClient.refundBody(name, minor, captured.currency()));
     }
 
     /** Asks for the first refund, and waits until it is in that state. */
@@ -52,8 +52,8 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
     void operatorAsks(long minor) {
         Response asked = OPERATORS.post(
                 STACK.operators().first(), "/refunds", """
-                {"dry_run":false,"scope":"%s","operation_key":"%s","payment_id":"%2$s","amount_minor":%d,\
-                "currency":"%s","reason":"goodwill"}""".formatted(scope, name, minor, captured.currency()));
+                {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%2$s","amount_minor":%d,\
+                "currency":"%s","reason":"goodwill"}""".formatted(caller, name, minor, captured.currency()));
         assertThat(asked.text("status")).as("%s", asked.body()).isEqualTo("accepted");
     }
 
@@ -68,18 +68,18 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
     }
 
     private void decide(Operator operator, String decision, Function<Response, String> body) {
-        Response shown = OPERATORS.get("/refunds/" + scope + "/" + name);
+        Response shown = OPERATORS.get("/refunds/" + caller + "/" + name);
         String path = "/resolutions/" + shown.body().path("proposal");
         assertThat(OPERATORS.post(operator, path + decision, body.apply(shown)).status())
                 .isEqualTo(200);
     }
 
     Response propose(String resolution, String moreFields) {
-        return OPERATORS.propose(scope, name, resolution, moreFields);
+        return OPERATORS.propose(caller, name, resolution, moreFields);
     }
 
     void awaitRest() {
-        OPERATORS.awaitRest(shop, scope, name);
+        OPERATORS.awaitRest(shop, caller, name);
     }
 
     /** Moves the first refund's calls into the past; {@code ago} is an SQL interval. */
@@ -116,13 +116,13 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
                 """.formatted(change, atStripe(), captured.minor(), status));
     }
 
-    /** Brings a file whose only line says that the first refund was paid under an id that Stripe does not have. */
-    void bringFalseLine(Path folder, long minor) throws IOException {
+    /** Uploads a file whose only line says that the first refund was paid under an id that Stripe does not have. */
+    void uploadFalseLine(Path folder, long minor) throws IOException {
         Path file = Files.writeString(
                 folder.resolve(name + ".csv"),
                 "provider_key,provider_refund_id,amount_minor,currency,status\n%s,re_false_%s,%d,%s,succeeded\n"
                         .formatted(column("provider_key"), name, minor, captured.currency()));
-        assertThat(refunds("reconcile", "stripe", file))
+        assertThat(refunds("settlement", "stripe", file))
                 .contains("re_false_" + name)
                 .endsWith("exit 1");
         awaitRest();
@@ -130,7 +130,7 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
 
     /** Stripe's own count, and the payment as its caller sees it, in minor units. */
     String money() {
-        Response payment = caller().get("/v1/payments/" + name);
+        Response payment = client().get("/v1/payments/" + name);
         return "Stripe moved %s, refunded %s, outside %s, refundable %s"
                 .formatted(
                         STRIPE.moved(atStripe()),
@@ -142,8 +142,8 @@ record PaymentScene(Shop shop, String scope, String name, Money captured) {
     private String column(String column) {
         return OPERATORS
                 .owner()
-                .sql("SELECT " + column + " FROM refund_jobs WHERE scope = ? AND operation_key = ?")
-                .params(scope, name)
+                .sql("SELECT " + column + " FROM refund_jobs WHERE caller = ? AND operation_key = ?")
+                .params(caller, name)
                 .query(String.class)
                 .single();
     }

@@ -2,10 +2,10 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.orders.OrdersCaller.Response;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -23,14 +23,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EndToEndTest
 @Tag("slow")
 class PaymentsWithAPastIT {
-    private static final String SCOPE = "past";
-    private static final OrdersCaller CALLER = caller(SCOPE);
+    private static final String CALLER = "past";
+    private static final IntakeClient CLIENT = client(CALLER);
 
     // Above the numbers that other classes give their payments.
     private static final AtomicLong PAYMENTS = new AtomicLong(7_400_000);
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
 
     @AutoClose
     private static final HttpClient HTTP =
@@ -44,7 +44,7 @@ class PaymentsWithAPastIT {
             return order;
         }
 
-        StandIn fake() {
+        FakeProvider fake() {
             return Purchase.fake(provider);
         }
 
@@ -71,19 +71,19 @@ class PaymentsWithAPastIT {
         }
 
         Response register(long minor, String... earlierRefunds) {
-            return CALLER.put("/v1/payments/" + name(), body(minor, earlierRefunds));
+            return CLIENT.put("/v1/payments/" + name(), body(minor, earlierRefunds));
         }
 
         Response correct(String body) {
-            return CALLER.post("/v1/payments/" + name() + "/correction", null, body);
+            return CLIENT.post("/v1/payments/" + name() + "/correction", null, body);
         }
 
         Response payment() {
-            return CALLER.get("/v1/payments/" + name());
+            return CLIENT.get("/v1/payments/" + name());
         }
 
         Response request(String refund, long minor) {
-            return CALLER.post("/v1/refunds", key(refund), OrdersCaller.refundBody(name(), minor, "EUR"));
+            return CLIENT.post("/v1/refunds", key(refund), IntakeClient.refundBody(name(), minor, "EUR"));
         }
 
         /** Requests a new refund, and returns its {@link #outcome}. */
@@ -163,7 +163,7 @@ class PaymentsWithAPastIT {
         Order order = Order.captured("adyen", 10_000);
         String payment = order.body(10_000, earlier(3_000, order.refundedDaysAgo(3, 3_000), order.key("old")));
 
-        assertThat(requestWith(CALLER, order.key("old"), payment).brief()).isEqualTo("200 succeeded");
+        assertThat(requestWith(CLIENT, order.key("old"), payment).brief()).isEqualTo("200 succeeded");
         assertThat(order.fake().moved(order.id)).containsExactly(3_000L);
     }
 
@@ -195,7 +195,7 @@ class PaymentsWithAPastIT {
 
         order.register(10_000, earlier(3_000, refundId, order.key("both")));
 
-        Response payment = new OperatorProbe(SharedStack.STACK).get("/payments/" + SCOPE + "/" + order.name());
+        Response payment = new OperatorProbe(SharedStack.STACK).get("/payments/" + CALLER + "/" + order.name());
         assertThat(payment.body().path("cases").findValuesAsString("reason")).containsExactly("paid_twice");
     }
 
@@ -213,7 +213,7 @@ class PaymentsWithAPastIT {
         if (isRegisteredAgain) {
             assertThat(order.register(10_000).text("captured_minor")).isEqualTo("10000");
         }
-        Response underAnotherId = CALLER.put("/v1/payments/" + order.name() + "b", order.body(6_000));
+        Response underAnotherId = CLIENT.put("/v1/payments/" + order.name() + "b", order.body(6_000));
 
         assertThat(underAnotherId.brief()).isEqualTo("409 payment_conflict");
         assertThat(underAnotherId.text("detail")).contains(order.name());
@@ -230,11 +230,11 @@ class PaymentsWithAPastIT {
             throws InterruptedException {
         Order order = Order.captured("stripe", 5_000);
 
-        Response byCharge = requestWith(CALLER, order.key("charge"), onlyId(StandInStripe.chargeOf(order.id)));
+        Response byCharge = requestWith(CLIENT, order.key("charge"), onlyId(FakeStripe.chargeOf(order.id)));
 
         assertThat(byCharge.text("payment_id")).isEqualTo(order.id);
         assertThat(order.outcome("charge")).isEqualTo("succeeded, paid [3000]");
-        assertThat(requestWith(CALLER, order.key("intent"), onlyId(order.id)).brief())
+        assertThat(requestWith(CLIENT, order.key("intent"), onlyId(order.id)).brief())
                 .isEqualTo("422 exceeds_refundable");
     }
 
@@ -243,7 +243,7 @@ class PaymentsWithAPastIT {
         Order order = Order.captured("stripe", 5_000);
         order.register(5_000);
 
-        Response reply = requestWith(caller("reads"), order.key("theft"), onlyId(StandInStripe.chargeOf(order.id)));
+        Response reply = requestWith(client("reads"), order.key("theft"), onlyId(FakeStripe.chargeOf(order.id)));
 
         assertThat(reply.brief()).isEqualTo("409 payment_conflict");
         assertThat(reply.text("detail")).doesNotContain(order.name(), "50.00");
@@ -256,7 +256,7 @@ class PaymentsWithAPastIT {
     void a_wrong_currency_and_id_are_corrected_until_a_refund_is_sent() throws InterruptedException {
         Order order = Order.captured("stripe", 10_000);
         Order other = Order.captured("stripe", 10_000);
-        CALLER.put("/v1/payments/" + order.name(), other.body(100).replace("EUR", "USD"));
+        CLIENT.put("/v1/payments/" + order.name(), other.body(100).replace("EUR", "USD"));
         assertThat(order.register(10_000).brief()).isEqualTo("409 payment_conflict");
 
         assertThat(order.correct(order.body(10_000)).status()).isEqualTo(200);
@@ -337,12 +337,12 @@ class PaymentsWithAPastIT {
     }
 
     /** Requests 30.00 of the payment that the request carries, without an id of the caller's own. */
-    private static Response requestWith(OrdersCaller caller, String key, String payment) {
+    private static Response requestWith(IntakeClient caller, String key, String payment) {
         return caller.post(
                 "/v1/refunds", key, "{\"amount_minor\":3000,\"currency\":\"EUR\",\"payment\":" + payment + "}");
     }
 
-    private static OrdersCaller caller(String scope) {
-        return new OrdersCaller(SharedStack.STACK.applicationUrl(), scope, SharedStack.SECRET + scope);
+    private static IntakeClient client(String caller) {
+        return new IntakeClient(SharedStack.STACK.applicationUrl(), caller, SharedStack.SECRET + caller);
     }
 }

@@ -16,7 +16,7 @@ final class PlantedViolations implements AutoCloseable {
 
     private static final PrintStream NOWHERE = new PrintStream(OutputStream.nullOutputStream());
 
-    private static final double CALLS_PER_SECOND = 100;
+    private static final double REQUESTS_PER_SECOND = 100;
 
     private final SingleConnectionDataSource refunds;
     private final SingleConnectionDataSource ledger;
@@ -29,7 +29,7 @@ final class PlantedViolations implements AutoCloseable {
                 refunds,
                 ledger,
                 new SingleConnectionDataSource(schema.url(), schema.user(), schema.password(), true),
-                CALLS_PER_SECOND);
+                REQUESTS_PER_SECOND);
     }
 
     // Nothing is committed. The checks use the same connection, so they see the uncommitted changes.
@@ -48,7 +48,7 @@ final class PlantedViolations implements AutoCloseable {
     }
 
     private void assertFoundInLedger() {
-        String copied = "scope, op, account_id, amount_minor, currency, request_hash, status, response, ref_tx,"
+        String copied = "caller, op, account_id, amount_minor, currency, request_hash, status, response, ref_tx,"
                 + " refunded_minor, pending_minor, settled_at, created_at";
         assertThat(inLedger("INSERT INTO wallet_tx (tx_id, " + copied + ")"
                         + " SELECT CONCAT('forgotten:', tx_id, ':1'), " + copied
@@ -56,7 +56,7 @@ final class PlantedViolations implements AutoCloseable {
                 .contains("I1");
         assertThat(inLedger("UPDATE wallet_tx SET refunded_minor = 0 WHERE tx_id = @refund"))
                 .contains("I4");
-        assertThat(inLedger("INSERT INTO request_nonces (client, path, nonce) WITH RECURSIVE n (i) AS"
+        assertThat(inLedger("INSERT INTO request_nonces (caller, path, nonce) WITH RECURSIVE n (i) AS"
                         + " (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 201)"
                         + " SELECT 'refunds', '/ledger/v1/refunds', CONCAT('planted-', i) FROM n"))
                 .contains("I7", "I8");

@@ -6,8 +6,8 @@ import com.microsoft.playwright.options.RequestOptions;
 import com.nimbusds.jose.JOSEException;
 import com.sun.net.httpserver.HttpServer;
 import dev.refundfence.app.cli.Commands;
-import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.run.AuthorizationServer.Account;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.services.Instance;
@@ -51,18 +51,18 @@ import org.springframework.web.client.RestClient;
 @Tag("slow")
 class ProductionIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final String SCOPE = "sso-shop";
+    private static final String CALLER = "sso-shop";
     private static final List<String> BOTH = List.of("support", "finance");
     private static final List<Span> SPANS = new CopyOnWriteArrayList<>();
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
     private static AuthorizationServer issuer;
     private static HttpServer collector;
     private static Instance instance;
     private static String url;
-    private static OrdersCaller caller;
+    private static IntakeClient client;
 
     @BeforeAll
     static void start() throws IOException, JOSEException {
@@ -71,7 +71,7 @@ class ProductionIT {
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/v1/traces", sent -> {
                     ExportTraceServiceRequest.parseFrom(sent.getRequestBody()).getResourceSpansList().stream()
                             .flatMap(resource -> resource.getScopeSpansList().stream())
-                            .forEach(scope -> SPANS.addAll(scope.getSpansList()));
+                            .forEach(caller -> SPANS.addAll(caller.getSpansList()));
                     sent.sendResponseHeaders(200, -1);
                     sent.close();
                 });
@@ -95,7 +95,7 @@ class ProductionIT {
                 Map.entry("REFUNDS_OPERATORS_0_PERSON", "Ann@shop.example"),
                 Map.entry("REFUNDS_OPERATORS_1_PERSON", "zoe@shop.example")));
         url = instance.url() + "/refunds";
-        caller = new OrdersCaller(url, SCOPE, SharedStack.SECRET + SCOPE);
+        client = new IntakeClient(url, CALLER, SharedStack.SECRET + CALLER);
         instance.launch();
         issuer.start(url + "/desk/login/back");
         instance.awaitReady();
@@ -128,7 +128,7 @@ class ProductionIT {
 
     // On a starved machine a request may wait too long behind the caller's own ten. That is a 429, and never a 503.
     private static String askInTurn(String key) {
-        return Stream.generate(() -> caller.refund(key, "busy", 100).brief())
+        return Stream.generate(() -> client.refund(key, "busy", 100).brief())
                 .limit(10)
                 .filter(answer -> !answer.equals("429 too_many_at_once"))
                 .findFirst()
@@ -140,7 +140,7 @@ class ProductionIT {
         String trace = UUID.randomUUID().toString().replace("-", "");
         SHOP.capture("traced", 100, "TWD");
 
-        OrdersCaller.send(caller.signed("POST", "/v1/refunds", "traced", OrdersCaller.refundBody("traced", 100, "TWD"))
+        IntakeClient.send(client.signed("POST", "/v1/refunds", "traced", IntakeClient.refundBody("traced", 100, "TWD"))
                 .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
 
         List<String> steps = List.of(
@@ -166,7 +166,7 @@ class ProductionIT {
     void span_of_a_request_has_its_route_and_not_its_path() {
         String trace = "1bf7651916cd43dd8448eb211c80319c";
 
-        OrdersCaller.send(caller.signed("GET", "/v1/payments/ann@shop.example", null, "")
+        IntakeClient.send(client.signed("GET", "/v1/payments/ann@shop.example", null, "")
                 .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
 
         SHOP.await("the request's span", "traced", () -> !spans(trace).isEmpty());
@@ -196,7 +196,7 @@ class ProductionIT {
     @Test
     void clients_and_settlement_files_work_under_the_sub_path(@TempDir Path folder) throws Exception {
         issuer.accounts.put("cli", new Account("cli@shop.example", BOTH));
-        assertThat(new HttpRefundClient(URI.create(url), SCOPE, SharedStack.SECRET + SCOPE).status("none"))
+        assertThat(new HttpRefundClient(URI.create(url), CALLER, SharedStack.SECRET + CALLER).status("none"))
                 .isEmpty();
         assertThat(RawRequest.call(instance.url(), "GET //refunds/desk", "Accept: text/html"))
                 .startsWith("HTTP/1.1 400");
@@ -229,7 +229,7 @@ class ProductionIT {
         issuer.accounts.put("ann-admin", new Account("ANN@shop.example", BOTH));
         issuer.accounts.put("bob", new Account("bob@shop.example", List.of("treasury")));
         String approval = ask("ann", "own");
-        String page = "/desk/approval?scope=" + SCOPE + "&key=own";
+        String page = "/desk/approval?caller=" + CALLER + "&key=own";
 
         assertThat(approve(token("ann-admin"), approval).brief()).isEqualTo("403 own_resolution");
         String password = RawRequest.password(STACK.operators().first()).replace("Authorization: ", "");
@@ -347,15 +347,15 @@ class ProductionIT {
     private static String ask(String name, String key) {
         SHOP.capture(key, 100, "TWD");
         String body = """
-                {"dry_run":false,"scope":"%s","operation_key":"%2$s","payment_id":"%2$s","amount_minor":100,"currency":"TWD"}""";
+                {"dry_run":false,"caller":"%s","operation_key":"%2$s","payment_id":"%2$s","amount_minor":100,"currency":"TWD"}""";
         // On a starved machine a token can be ten seconds old before a cold instance has checked it.
-        assertThat(Stream.generate(() -> send(token(name), "/refunds", "application/json", body.formatted(SCOPE, key))
+        assertThat(Stream.generate(() -> send(token(name), "/refunds", "application/json", body.formatted(CALLER, key))
                                 .status())
                         .limit(5)
                         .filter(status -> status != 401)
                         .findFirst())
                 .contains(200);
-        return "/refunds/" + SCOPE + "/" + key;
+        return "/refunds/" + CALLER + "/" + key;
     }
 
     private static Response approve(String login, String approval) {
@@ -368,11 +368,11 @@ class ProductionIT {
     }
 
     private static Response get(String login, String path) {
-        return OrdersCaller.send(request(login, path));
+        return IntakeClient.send(request(login, path));
     }
 
     private static Response send(String login, String path, String type, String body) {
-        return OrdersCaller.send(
+        return IntakeClient.send(
                 request(login, path).header("Content-Type", type).POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 

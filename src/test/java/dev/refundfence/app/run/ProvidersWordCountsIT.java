@@ -3,8 +3,8 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.run.Purchase.amount;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller.Response;
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.fake.FakeProvider;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +24,7 @@ class ProvidersWordCountsIT {
     @Test
     void a_failed_refund_that_stripe_later_shows_as_succeeded_is_not_paid_again() throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
-        StandIn stripe = purchase.fake();
+        FakeProvider stripe = purchase.fake();
         stripe.setInitialStatus(purchase.id(), "failed");
         purchase.ask("first", 1_000);
         assertThat(purchase.awaitDecision("first")).isEqualTo("failed");
@@ -98,8 +98,8 @@ class ProvidersWordCountsIT {
 
         // Our request for 30.00 is lost, and support refunds 30.00 for another debt of the same customer.
         Purchase purchase = Purchase.at("linepay");
-        StandIn linePay = purchase.fake();
-        linePay.injectFaults(purchase.id(), StandIn.Fault.REQUEST_IS_LOST);
+        FakeProvider linePay = purchase.fake();
+        linePay.injectFaults(purchase.id(), FakeProvider.Fault.REQUEST_IS_LOST);
         linePay.beforeAnswering(purchase.id(), () -> linePay.refundInDashboard(purchase.id(), 3_000));
         purchase.ask("ours", 3_000);
 

@@ -2,11 +2,11 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.Request;
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.fake.Request;
+import dev.refundfence.fake.FakeProvider;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,12 +23,12 @@ import tools.jackson.databind.JsonNode;
  * @param id the payment's id, both at the provider and in the shop
  */
 record Purchase(String provider, String id, String currency) {
-    static final String SCOPE = "rules";
+    static final String CALLER = "rules";
 
     private static final Stack STACK = SharedStack.STACK;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
-    private static final OrdersCaller SHOP =
-            new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private static final IntakeClient SHOP =
+            new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     // Above the numbers that other classes give their payments.
@@ -53,11 +53,11 @@ record Purchase(String provider, String id, String currency) {
 
     // The provider
 
-    static StandIn fake(String provider) {
+    static FakeProvider fake(String provider) {
         return provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
     }
 
-    StandIn fake() {
+    FakeProvider fake() {
         return fake(provider);
     }
 
@@ -99,7 +99,7 @@ record Purchase(String provider, String id, String currency) {
     }
 
     Response request(String refund, long minor) {
-        return SHOP.post("/v1/refunds", key(refund), OrdersCaller.refundBody(id, minor, currency));
+        return SHOP.post("/v1/refunds", key(refund), IntakeClient.refundBody(id, minor, currency));
     }
 
     /** Requests a refund, which must be accepted. */
@@ -142,11 +142,11 @@ record Purchase(String provider, String id, String currency) {
     // The operators
 
     Response paymentForOperators() {
-        return OPERATORS.get("/payments/" + SCOPE + "/" + id);
+        return OPERATORS.get("/payments/" + CALLER + "/" + id);
     }
 
     Response refundForOperators(String refund) {
-        return OPERATORS.get("/refunds/" + SCOPE + "/" + key(refund));
+        return OPERATORS.get("/refunds/" + CALLER + "/" + key(refund));
     }
 
     List<JsonNode> openCases() {
@@ -160,13 +160,13 @@ record Purchase(String provider, String id, String currency) {
 
     /** {@code moreFields}: each with a comma before it. */
     Response propose(String refund, String resolution, String moreFields) {
-        return OPERATORS.propose(SCOPE, key(refund), resolution, moreFields);
+        return OPERATORS.propose(CALLER, key(refund), resolution, moreFields);
     }
 
     Response proposeForPayment(String resolution, String moreFields) {
         return OPERATORS.post(
                 STACK.operators().first(),
-                "/payments/" + SCOPE + "/" + id + "/resolutions",
+                "/payments/" + CALLER + "/" + id + "/resolutions",
                 "{\"resolution\":\"%s\",\"version\":\"%s\",\"evidence\":\"ticket\",\"reason\":\"seen\"%s}"
                         .formatted(resolution, paymentForOperators().text("version"), moreFields));
     }
@@ -180,7 +180,7 @@ record Purchase(String provider, String id, String currency) {
     // Time
 
     PaymentRows rows() {
-        return new PaymentRows(SCOPE, id, id);
+        return new PaymentRows(CALLER, id, id);
     }
 
     void await(String what, BooleanSupplier condition) {

@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
@@ -46,9 +46,9 @@ class RateLimitIT {
     void start() {
         stack = Stack.start(
                 Progress.to(System.out),
-                StackPlan.temporary(folder).with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + LIMIT),
+                StackPlan.temporary(folder).with("REFUNDS_PROVIDERS_LEDGER_REQUESTS_PER_SECOND", "" + LIMIT),
                 DatabaseStartup::migrate);
-        shop = Shop.at(stack, stack.client().scope());
+        shop = Shop.at(stack, stack.caller().caller());
         instances = List.of(stack.application(), stack.addApplication());
         instances.forEach(Instance::start);
     }
@@ -71,9 +71,9 @@ class RateLimitIT {
         for (int first = 0; first < refunds; first += refundsPerPayment) {
             shop.capture(payment(name, first), refundsPerPayment, "TWD");
         }
-        List<OrdersCaller> apis = instances.stream()
-                .map(instance -> new OrdersCaller(
-                        instance.url(), stack.client().scope(), stack.client().secret()))
+        List<IntakeClient> apis = instances.stream()
+                .map(instance -> new IntakeClient(
+                        instance.url(), stack.caller().caller(), stack.caller().secret()))
                 .toList();
         try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
             IntStream.range(0, refunds)
@@ -83,9 +83,9 @@ class RateLimitIT {
     }
 
     /** Repeats after any 429 and 503, as the API tells callers to. Hundreds of requests wait for the lock of one payment. */
-    private void request(OrdersCaller api, String name, int number) {
+    private void request(IntakeClient api, String name, int number) {
         for (int tries = 0; tries < MOST_TRIES; tries++) {
-            OrdersCaller.Response response = api.refund(name + "-" + number, payment(name, number), 1);
+            IntakeClient.Response response = api.refund(name + "-" + number, payment(name, number), 1);
             if (response.status() != 429 && response.status() != 503) {
                 return;
             }
@@ -125,7 +125,7 @@ class RateLimitIT {
 
         LedgerRecord ledger = LedgerRecord.of(Invariants.asOwner(stack.ledgerSchema()));
         Map<Long, Long> seconds = ledger.secondsByCalls();
-        System.out.printf("%d refunds, a rate limit of %d calls a second, two instances%n", BACKLOG, LIMIT);
+        System.out.printf("%d refunds, a rate limit of %d requests a second, two instances%n", BACKLOG, LIMIT);
         System.out.println("calls that arrived within a second: in how many seconds");
         seconds.forEach((calls, times) -> System.out.printf("%6d: %5d%n", calls, times));
         System.out.printf("most in any sliding second: %d%n", ledger.mostInOneSecond());

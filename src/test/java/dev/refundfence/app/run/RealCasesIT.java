@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
@@ -11,7 +11,7 @@ import dev.refundfence.client.Refund.State;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -33,15 +33,15 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @Tag("slow")
 class RealCasesIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
-    private static final String SCOPE = "cases";
+    private static final String CALLER = "cases";
     private static final String NO_MONEY = "\"message_code\":\"insufficient_balance_for_refund\"";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
-    private final OrdersCaller caller = new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
 
     @Test
     void refund_without_balance_waits_for_two_people_and_is_sent_under_a_new_key_when_stripe_repeats_its_refusal() {
@@ -67,7 +67,7 @@ class RealCasesIT {
                 + caller.get("/v1/refunds/thin").text("provider_refund_id") + "\"}}";
 
         tell(thin);
-        OPERATORS.awaitRest(SHOP, SCOPE, "thin");
+        OPERATORS.awaitRest(SHOP, CALLER, "thin");
         assertThat(SHOP.state("thin")).isEqualTo("succeeded");
         STRIPE.setStatus("pi_thin", "failed");
         tell(thin.replace("evt_thin", "evt_thin_2"));
@@ -84,7 +84,7 @@ class RealCasesIT {
     void money_that_moved_in_another_currency_is_shown_and_booked_as_it_moved() {
         STRIPE.showRefundsInCurrency("pi_rupees", "inr");
         refund("rupees", "manual_review");
-        OPERATORS.awaitRest(SHOP, SCOPE, "rupees");
+        OPERATORS.awaitRest(SHOP, CALLER, "rupees");
         String id = caller.get("/v1/refunds/rupees/history")
                 .body()
                 .at("/observations/0/provider_refund_id")
@@ -93,7 +93,7 @@ class RealCasesIT {
         String moved = ",\"provider_refund_id\":\"" + id + "\",\"moved_minor\":1500";
 
         assertThat(OPERATORS
-                        .propose(SCOPE, "rupees", "confirm_succeeded", moved)
+                        .propose(CALLER, "rupees", "confirm_succeeded", moved)
                         .text("detail"))
                 .contains("15.00 INR moved");
         resolve("rupees", "confirm_succeeded", moved + ",\"moved_currency\":\"INR\"", "book 15.00 INR");
@@ -143,7 +143,7 @@ class RealCasesIT {
         caller.post(
                 "/v1/refunds",
                 "by-http",
-                OrdersCaller.refundBody("text", 100, "EUR")
+                IntakeClient.refundBody("text", 100, "EUR")
                         .replace("}", ",\"reason\":\"for Miller\",\"metadata\":{\"name\":\"Miller\"}}"));
 
         for (String key : List.of("by-client", "by-http")) {
@@ -166,7 +166,7 @@ class RealCasesIT {
     void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws Exception {
         STRIPE.refuseNext("pi_before", NO_MONEY);
         refund("before", "manual_review");
-        owner().sql("UPDATE refund_jobs SET operation_key = 'after' WHERE scope = 'cases' AND operation_key = 'before'")
+        owner().sql("UPDATE refund_jobs SET operation_key = 'after' WHERE caller = 'cases' AND operation_key = 'before'")
                 .update();
         resolve("after", "confirm_nothing_moved", "", "release 15.00 EUR");
         WorkflowStub stale = SHOP.temporal.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
@@ -210,7 +210,7 @@ class RealCasesIT {
         takes("charged_back");
         tell(
                 "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");
-        assertThat(caller.post("/v1/refunds", "late", OrdersCaller.refundBody("charged_back", 100, "EUR"))
+        assertThat(caller.post("/v1/refunds", "late", IntakeClient.refundBody("charged_back", 100, "EUR"))
                         .text("code"))
                 .isEqualTo("payment_disputed");
     }
@@ -227,7 +227,7 @@ class RealCasesIT {
     }
 
     private static void resolve(String key, String resolution, String moreFields, String effect) {
-        OPERATORS.approve(OPERATORS.propose(SCOPE, key, resolution, moreFields), effect);
+        OPERATORS.approve(OPERATORS.propose(CALLER, key, resolution, moreFields), effect);
     }
 
     private static void tell(String event) {

@@ -75,15 +75,15 @@ abstract class RefundClientSuite {
 
     @Test
     void a_refund_is_paid_once_and_shows_what_moved_and_the_callers_own_words() throws Exception {
-        var order = new NewRefund(id, id, euros(30), "for Müller", Map.of("ticket", "7 \"urgent\"")).asBulk();
+        var request = new NewRefund(id, id, euros(30), "for Müller", Map.of("ticket", "7 \"urgent\"")).asBulk();
 
-        assertThat(refunds.request(order)).isEqualTo(new Acceptance.Accepted());
+        assertThat(refunds.request(request)).isEqualTo(new Acceptance.Accepted());
         Refund refund = refunds.await(id, PATIENCE);
         assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
         assertThat(refunds.request(new NewRefund(id, id, euros(31)))).isInstanceOf(Acceptance.Conflict.class);
 
         assertThat(refund)
-                .isEqualTo(new Refund(order, State.SUCCEEDED, euros(30), refund.providerRefundId(), null, null));
+                .isEqualTo(new Refund(request, State.SUCCEEDED, euros(30), refund.providerRefundId(), null, null));
         assertThat(refund.providerRefundId()).isNotEmpty();
         assertThat(refunds.status(id)).contains(refund);
         assertThat(refunds.cancel(id)).isEqualTo(Cancellation.ALREADY_CLOSED);
@@ -138,9 +138,9 @@ abstract class RefundClientSuite {
     @Test
     void one_call_with_the_providers_id_is_enough_and_the_provider_shows_a_further_capture() throws Exception {
         captureAtStripe(euros(40));
-        var order = new NewRefund(id, new NewPayment("stripe", intent), euros(30));
-        assertThat(refunds.request(order)).isEqualTo(new Acceptance.Accepted());
-        assertThat(refunds.request(order)).isEqualTo(new Acceptance.AlreadyAccepted());
+        var request = new NewRefund(id, new NewPayment("stripe", intent), euros(30));
+        assertThat(refunds.request(request)).isEqualTo(new Acceptance.Accepted());
+        assertThat(refunds.request(request)).isEqualTo(new Acceptance.AlreadyAccepted());
         refunds.await(id, PATIENCE);
 
         captureAtStripe(euros(100));
@@ -238,8 +238,8 @@ abstract class RefundClientSuite {
         assertThat(paid()).isEmpty();
     }
 
-    private String refusal(NewRefund order) {
-        Acceptance answer = refunds.request(order);
+    private String refusal(NewRefund request) {
+        Acceptance answer = refunds.request(request);
         assertThat(answer).isInstanceOf(Acceptance.Refused.class);
         return ((Acceptance.Refused) answer).code();
     }

@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
@@ -19,17 +19,17 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class RefundClientsIT {
 
-    private static final String SCOPE = "clients";
-    private static final String SECRET = SharedStack.SECRET + SCOPE;
+    private static final String CALLER = "clients";
+    private static final String SECRET = SharedStack.SECRET + CALLER;
 
     @AutoClose
-    private final Shop shop = Shop.at(SharedStack.STACK, SCOPE);
+    private final Shop shop = Shop.at(SharedStack.STACK, CALLER);
 
     @Nested
     class OverHttp extends AtLedger {
         @Override
         RefundClient client(String secret) {
-            return new HttpRefundClient(URI.create(SharedStack.STACK.applicationUrl()), SCOPE, secret);
+            return new HttpRefundClient(URI.create(SharedStack.STACK.applicationUrl()), CALLER, secret);
         }
     }
 
@@ -37,7 +37,7 @@ class RefundClientsIT {
     class ThroughTemporal extends AtLedger {
         @Override
         RefundClient client(String secret) {
-            return new TemporalRefundClient(shop.temporal, SCOPE, secret);
+            return new TemporalRefundClient(shop.temporal, CALLER, secret);
         }
     }
 
@@ -113,7 +113,7 @@ class RefundClientsIT {
 
         @Override
         void dispute() {
-            var caller = new OrdersCaller(SharedStack.STACK.applicationUrl(), SCOPE, SECRET);
+            var caller = new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SECRET);
             assertThat(caller.post("/v1/payments/" + id + "/dispute", null, "{\"disputed\":true}")
                             .status())
                     .isEqualTo(200);

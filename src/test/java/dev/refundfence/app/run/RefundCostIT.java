@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.run.StatementLog.Statement;
 import dev.refundfence.app.run.StatementLog.Transaction;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,16 +41,16 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class RefundCostIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final JdbcClient OWNER = new OperatorProbe(STACK).owner();
-    private static final String SCOPE = "costs";
-    private static final OrdersCaller CALLER =
-            new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private static final String CALLER = "costs";
+    private static final IntakeClient CLIENT =
+            new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
     private static final long CAPTURED = 1_000_000;
     private static final long AMOUNT = 100;
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
     private static StatementLog log;
 
@@ -84,12 +84,12 @@ class RefundCostIT {
     @AfterEach
     void deleteCopies() {
         SHOP.ledger().clearFaults();
-        String copies = " WHERE j.scope = '" + SCOPE + "' AND j.operation_key LIKE 'copy-%'";
+        String copies = " WHERE j.caller = '" + CALLER + "' AND j.operation_key LIKE 'copy-%'";
         String sum = "(SELECT COALESCE(SUM(j.amount_minor), 0) FROM refund_jobs j" + copies
                 + " AND j.payment_id = p.payment_id AND j.state = '%s')";
         OWNER.sql("UPDATE payments p SET refunded_minor = refunded_minor - " + sum.replace("%s", "succeeded")
-                        + ", reserved_minor = reserved_minor - " + sum.replace("%s", "ready") + " WHERE p.scope = ?")
-                .param(SCOPE)
+                        + ", reserved_minor = reserved_minor - " + sum.replace("%s", "ready") + " WHERE p.caller = ?")
+                .param(CALLER)
                 .update();
         OWNER.sql("DELETE o FROM outflows o JOIN refund_jobs j ON j.id = o.job_id" + copies)
                 .update();
@@ -132,7 +132,7 @@ class RefundCostIT {
                 assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event))
                         .isEqualTo(204);
             }
-            new PaymentRows(SCOPE, name, "pi_" + name).awaitNothingScheduled();
+            new PaymentRows(CALLER, name, "pi_" + name).awaitNothingScheduled();
         });
 
         assertThat(cost.statements()).isBetween(1, 45);
@@ -163,7 +163,7 @@ class RefundCostIT {
     private Cost costBeside(int openRefunds) {
         String name = "cost_beside_" + openRefunds + "_refunds";
         String first = name + "_first";
-        var rows = new PaymentRows(SCOPE, name, "pi_" + name);
+        var rows = new PaymentRows(CALLER, name, "pi_" + name);
         capture("stripe", name);
         STRIPE.setInitialStatus("pi_" + name, "pending");
         ask(first, name);
@@ -178,7 +178,7 @@ class RefundCostIT {
             SHOP.await(
                     "the end of the first claim",
                     name,
-                    () -> CALLER.get("/v1/refunds/" + name + "/history")
+                    () -> CLIENT.get("/v1/refunds/" + name + "/history")
                             .body()
                             .at("/attempts/0")
                             .has("ended_at"));
@@ -189,7 +189,7 @@ class RefundCostIT {
                                 openRefunds,
                                 cost.statements(),
                                 cost.rowsExamined(),
-                                CALLER.get("/v1/refunds/" + name).text("pending_reason")))
+                                CLIENT.get("/v1/refunds/" + name).text("pending_reason")))
                 .isEqualTo("succeeded");
 
         // Later tests wait until the stack has no open refund.
@@ -218,7 +218,7 @@ class RefundCostIT {
             STRIPE.capture("pi_" + name, CAPTURED, "eur");
             String payment = """
                     {"provider":"stripe","provider_payment_id":"pi_%s","captured_minor":%d,"currency":"EUR"}""";
-            assertThat(CALLER.put("/v1/payments/" + name, payment.formatted(name, CAPTURED))
+            assertThat(CLIENT.put("/v1/payments/" + name, payment.formatted(name, CAPTURED))
                             .status())
                     .isEqualTo(201);
         }
@@ -231,7 +231,7 @@ class RefundCostIT {
     }
 
     private static void ask(String key, String payment) {
-        assertThat(CALLER.post("/v1/refunds", key, OrdersCaller.refundBody(payment, AMOUNT, "EUR"))
+        assertThat(CLIENT.post("/v1/refunds", key, IntakeClient.refundBody(payment, AMOUNT, "EUR"))
                         .status())
                 .isEqualTo(201);
     }
@@ -254,17 +254,17 @@ class RefundCostIT {
                                         "operation_key", "CONCAT('copy-', copy.id)",
                                         "provider_key", "LEFT(SHA2(copy.id, 256), 52)",
                                         "provider_refund_id", "copy.id"))
-                        + ", " + each + " WHERE original.scope = ? AND original.payment_id = ?")
-                .params(JsonMapper.shared().writeValueAsString(ids), SCOPE, payment)
+                        + ", " + each + " WHERE original.caller = ? AND original.payment_id = ?")
+                .params(JsonMapper.shared().writeValueAsString(ids), CALLER, payment)
                 .update();
         OWNER.sql(
                         insertCopies("outflows", Map.of("job_id", "copy.id", "reference", "copy.provider_refund_id"))
-                                + " JOIN refund_jobs copy USING (scope, payment_id)"
-                                + " WHERE scope = ? AND payment_id = ? AND original.job_id IS NOT NULL AND copy.id <> original.job_id")
-                .params(SCOPE, payment)
+                                + " JOIN refund_jobs copy USING (caller, payment_id)"
+                                + " WHERE caller = ? AND payment_id = ? AND original.job_id IS NOT NULL AND copy.id <> original.job_id")
+                .params(CALLER, payment)
                 .update();
-        OWNER.sql("UPDATE payments SET %1$s = %1$s + ? WHERE scope = ? AND payment_id = ?".formatted(sum))
-                .params(copies * AMOUNT, SCOPE, payment)
+        OWNER.sql("UPDATE payments SET %1$s = %1$s + ? WHERE caller = ? AND payment_id = ?".formatted(sum))
+                .params(copies * AMOUNT, CALLER, payment)
                 .update();
     }
 
@@ -303,18 +303,18 @@ class RefundCostIT {
     }
 
     private static Pattern namesOf(String name) {
-        String ofRefund = " FROM refund_jobs j %s WHERE j.scope = '" + SCOPE + "' AND j.operation_key = '" + name + "'";
+        String ofRefund = " FROM refund_jobs j %s WHERE j.caller = '" + CALLER + "' AND j.operation_key = '" + name + "'";
         List<String> names = new ArrayList<>(List.of(name));
         for (String query : List.of(
                 "SELECT CONCAT('refund_jobs`?[.]`?id`? = ', j.id)" + ofRefund.formatted(""),
                 // A comparison with the provider's list names the earlier refunds.
                 "SELECT other.provider_refund_id"
-                        + ofRefund.formatted("JOIN refund_jobs other USING (scope, payment_id)")
+                        + ofRefund.formatted("JOIN refund_jobs other USING (caller, payment_id)")
                         + " ORDER BY other.id DESC LIMIT 2",
                 "SELECT CONCAT('claim_id`? [<=>]+ .', a.claim_id)"
                         + ofRefund.formatted("JOIN refund_attempts a ON a.job_id = j.id"),
                 "SELECT CONCAT('outflows`?[.]`?id`? = ', o.id)"
-                        + ofRefund.formatted("JOIN outflows o USING (scope, payment_id)")
+                        + ofRefund.formatted("JOIN outflows o USING (caller, payment_id)")
                         + " AND (o.job_id = j.id OR o.job_id IS NULL)")) {
             names.addAll(OWNER.sql(query).query(String.class).list());
         }

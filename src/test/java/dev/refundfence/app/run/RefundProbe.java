@@ -23,7 +23,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Observes one scope's refunds across database outages, and removes their holders, runs and connections on request. */
+/** Observes one caller's refunds across database outages, and removes their holders, runs and connections on request. */
 final class RefundProbe implements AutoCloseable {
 
     private static final Duration UNTIL_REST = Duration.ofMinutes(3);
@@ -32,19 +32,19 @@ final class RefundProbe implements AutoCloseable {
 
     private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
 
-    private final String scope;
+    private final String caller;
     private final JdbcClient owner;
     private final JdbcClient application;
     private final WorkflowServiceStubs stubs;
     private final WorkflowClient workflows;
 
     RefundProbe(Stack stack) {
-        this(stack, stack.client().scope());
+        this(stack, stack.caller().caller());
     }
 
-    RefundProbe(Stack stack, String scope) {
+    RefundProbe(Stack stack, String caller) {
         SchemaAccess schema = stack.applicationSchema();
-        this.scope = scope;
+        this.caller = caller;
         // No pool, because pooled connections would not survive a killed server.
         owner = JdbcClient.create(Invariants.asOwner(schema));
         application = JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
@@ -78,8 +78,8 @@ final class RefundProbe implements AutoCloseable {
                             + " AND t.cause = 'taken_over'), (SELECT COUNT(*) FROM refund_attempts a"
                             + " JOIN provider_observations o ON o.job_id = a.job_id AND o.attempt = a.attempt"
                             + " AND o.received_at > a.ended_at WHERE a.job_id = j.id)"
-                            + " FROM refund_jobs j WHERE j.scope = ? AND j.operation_key = ?")
-                    .params(scope, operationKey)
+                            + " FROM refund_jobs j WHERE j.caller = ? AND j.operation_key = ?")
+                    .params(caller, operationKey)
                     .query((row, n) -> new Status(row.getString(1), row.getInt(2), row.getInt(3)))
                     .optional();
         } catch (DataAccessException unavailable) {
@@ -114,8 +114,8 @@ final class RefundProbe implements AutoCloseable {
     private void endLease(String operationKey, int tries) {
         try {
             owner.sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6), wake_at = NULL"
-                            + " WHERE scope = ? AND operation_key = ?" + " AND state = 'running'")
-                    .params(scope, operationKey)
+                            + " WHERE caller = ? AND operation_key = ?" + " AND state = 'running'")
+                    .params(caller, operationKey)
                     .update();
         } catch (DataAccessException locked) {
             if (tries == 0) {
@@ -128,7 +128,7 @@ final class RefundProbe implements AutoCloseable {
     private void terminate(String operationKey) {
         try {
             workflows
-                    .newUntypedWorkflowStub("refund/" + scope + "/" + operationKey)
+                    .newUntypedWorkflowStub("refund/" + caller + "/" + operationKey)
                     .terminate("the test wants another holder");
         } catch (WorkflowNotFoundException ended) {
             // The run has already ended.
@@ -140,7 +140,7 @@ final class RefundProbe implements AutoCloseable {
      * does nothing if that task has not completed yet.
      */
     boolean reset(String operationKey, String step) {
-        String run = "refund/" + scope + "/" + operationKey;
+        String run = "refund/" + caller + "/" + operationKey;
         OptionalLong task = taskThatRan(step, run);
         task.ifPresent(id -> stubs.blockingStub()
                 .resetWorkflowExecution(ResetWorkflowExecutionRequest.newBuilder()
@@ -168,8 +168,8 @@ final class RefundProbe implements AutoCloseable {
 
     /** Calls {@link #loseHolder} for every running refund, except those whose row is locked. */
     void loseHolders() {
-        owner.sql("SELECT operation_key FROM refund_jobs WHERE scope = ? AND state = 'running' FOR UPDATE SKIP LOCKED")
-                .param(scope)
+        owner.sql("SELECT operation_key FROM refund_jobs WHERE caller = ? AND state = 'running' FOR UPDATE SKIP LOCKED")
+                .param(caller)
                 .query(String.class)
                 .list()
                 .forEach(this::loseHolder);

@@ -1,10 +1,10 @@
 package dev.refundfence.app.run;
 
-import static dev.refundfence.app.run.RefusalScene.SCOPE;
+import static dev.refundfence.app.run.RefusalScene.CALLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.standin.StandInAdyen;
+import dev.refundfence.fake.FakeAdyen;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class RefusalReasonsIT {
     private static final String TRANSFER = "Record a payment by another way";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(SharedStack.STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
 
     private static DeskClient desk;
 
@@ -44,13 +44,13 @@ class RefusalReasonsIT {
         assertThat(scene.page(desk))
                 .doesNotContain("was not paid, because", TRANSFER)
                 .contains(reason, "the customer may have this money already");
-        assertThat(OPERATORS.propose(SCOPE, name, "paid_another_way", "").text("code"))
+        assertThat(OPERATORS.propose(CALLER, name, "paid_another_way", "").text("code"))
                 .isEqualTo("may_be_paid");
-        assertThat(OPERATORS.get("/refunds/" + SCOPE + "/" + name).body().findValuesAsString("reason"))
+        assertThat(OPERATORS.get("/refunds/" + CALLER + "/" + name).body().findValuesAsString("reason"))
                 .contains(reason);
         assertThat(SHOP.stateAndReason(name)).isEqualTo(state);
         assertThat(SHOP.temporal
-                        .fetchHistory("refund/" + SCOPE + "/" + name)
+                        .fetchHistory("refund/" + CALLER + "/" + name)
                         .getHistory()
                         .toString())
                 .doesNotContain(reason);
@@ -72,11 +72,11 @@ class RefusalReasonsIT {
 
         assertThat(SHOP.stateAndReason(scene.name())).isEqualTo("manual_review not_captured");
         assertThat(OPERATORS
-                        .propose(SCOPE, scene.name(), "paid_another_way", "")
+                        .propose(CALLER, scene.name(), "paid_another_way", "")
                         .text("code"))
                 .isEqualTo("may_be_paid");
 
-        OPERATORS.approve(OPERATORS.propose(SCOPE, scene.name(), "send_again", ""), "send 80.00 EUR");
+        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "send_again", ""), "send 80.00 EUR");
         scene.deliverEvent(2);
         SHOP.awaitState(scene.name(), "succeeded");
         assertThat(scene.moved()).containsExactly(8_000L);
@@ -90,20 +90,20 @@ class RefusalReasonsIT {
 
         assertThat(scene.awaitDecision()).isEqualTo("manual_review refusal_unclear");
         assertThat(scene.page(desk)).contains("a_new_code", "Ask the bank.");
-        assertThat(OPERATORS.get("/refunds/" + SCOPE + "/" + scene.name()).raw().body())
+        assertThat(OPERATORS.get("/refunds/" + CALLER + "/" + scene.name()).raw().body())
                 .contains("\"detail\":\"a_new_code\",\"reason\":\"Ask the bank.\"");
         assertThat(OPERATORS
-                        .propose(SCOPE, scene.name(), "paid_another_way", "")
+                        .propose(CALLER, scene.name(), "paid_another_way", "")
                         .text("code"))
                 .isEqualTo("may_be_paid");
 
-        OPERATORS.approve(OPERATORS.propose(SCOPE, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
         assertThat(scene.page(desk)).contains(TRANSFER);
     }
 
     private static RefusalScene refusedByAdyen(String name, String reason) throws InterruptedException {
         RefusalScene scene = RefusalScene.at(SHOP, "adyen", name, 8_000);
-        ((StandInAdyen) scene.fake()).refuseNext(scene.id(), reason);
+        ((FakeAdyen) scene.fake()).refuseNext(scene.id(), reason);
         scene.ask();
         scene.deliverEvent(1);
         scene.awaitDecision();

@@ -3,9 +3,9 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.fake.FakeProvider;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.List;
@@ -14,11 +14,11 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A payment at one of the shared stack's fake providers, and its one refund, which has the same name and the whole amount. */
 record RefusalScene(Shop shop, String provider, String name, String id, long minor, String currency) {
 
-    static final String SCOPE = "refusals";
+    static final String CALLER = "refusals";
 
     private static final Stack STACK = SharedStack.STACK;
-    private static final OrdersCaller CALLER =
-            new OrdersCaller(STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+    private static final IntakeClient CLIENT =
+            new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -27,13 +27,13 @@ record RefusalScene(Shop shop, String provider, String name, String id, long min
 
     /** Captures and registers the payment. */
     static RefusalScene at(Shop shop, String provider, String name, long minor) {
-        StandIn fake = fake(provider);
+        FakeProvider fake = fake(provider);
         String currency = provider.equals("ecpay") ? "TWD" : "EUR";
         var scene = new RefusalScene(shop, provider, name, fake.paymentId(PAYMENTS.incrementAndGet()), minor, currency);
         fake.capture(scene.id, minor, currency);
         String body = """
             {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}""";
-        assertThat(CALLER.put("/v1/payments/" + name, body.formatted(provider, scene.id, minor, currency))
+        assertThat(CLIENT.put("/v1/payments/" + name, body.formatted(provider, scene.id, minor, currency))
                         .status())
                 .isEqualTo(201);
         return scene;
@@ -47,16 +47,16 @@ record RefusalScene(Shop shop, String provider, String name, String id, long min
                 STACK.operators().second().secret());
     }
 
-    private static StandIn fake(String provider) {
+    private static FakeProvider fake(String provider) {
         return provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
     }
 
-    StandIn fake() {
+    FakeProvider fake() {
         return fake(provider);
     }
 
     void ask() {
-        assertThat(CALLER.post("/v1/refunds", name, OrdersCaller.refundBody(name, minor, currency))
+        assertThat(CLIENT.post("/v1/refunds", name, IntakeClient.refundBody(name, minor, currency))
                         .status())
                 .isEqualTo(201);
     }
@@ -85,7 +85,7 @@ record RefusalScene(Shop shop, String provider, String name, String id, long min
 
     /** The text of the refund's page. */
     String page(DeskClient desk) {
-        return desk.open("/desk/refund?scope=" + SCOPE + "&key=" + name).text();
+        return desk.open("/desk/refund?caller=" + CALLER + "&key=" + name).text();
     }
 
     /** Moves the refund's calls into the past; {@code ago} is an SQL interval. */
@@ -94,9 +94,9 @@ record RefusalScene(Shop shop, String provider, String name, String id, long min
                 .owner()
                 .sql(("UPDATE refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
                                 + " SET a.claimed_at = a.claimed_at - INTERVAL %1$s, a.called_at = a.called_at - INTERVAL %1$s"
-                                + " WHERE j.scope = ? AND j.operation_key = ?")
+                                + " WHERE j.caller = ? AND j.operation_key = ?")
                         .formatted(ago))
-                .params(SCOPE, name)
+                .params(CALLER, name)
                 .update();
         shop.backdateFirstSend(name, ago);
     }

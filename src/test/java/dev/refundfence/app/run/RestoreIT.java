@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.services.CondaForge;
 import dev.refundfence.services.Folders;
@@ -228,7 +228,7 @@ class RestoreIT {
 
     private static void confirmNothingMoved(String name) {
         var operators = new OperatorProbe(scene.stack);
-        Response proposal = operators.propose(scene.stack.client().scope(), name, "confirm_nothing_moved", "");
+        Response proposal = operators.propose(scene.stack.caller().caller(), name, "confirm_nothing_moved", "");
         operators.approve(proposal, operators.effectOf(proposal));
     }
 

@@ -4,10 +4,10 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class RetentionIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final StandInStripe STRIPE = SharedStack.STRIPE;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
-    private static final String SCOPE = "retention";
+    private static final String CALLER = "retention";
     private static final String NAME = "Jane";
 
     @AutoClose
-    private static final Shop SHOP = Shop.at(STACK, SCOPE);
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
 
     @AutoClose
     private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
@@ -53,7 +53,7 @@ class RetentionIT {
                 UPDATE refund_jobs refund JOIN provider_observations reply ON reply.job_id = refund.id
                 SET refund.content_since = refund.content_since - INTERVAL 541 DAY,
                     reply.content_since = reply.content_since - INTERVAL 541 DAY
-                WHERE refund.scope = ? AND refund.operation_key = ?""").params(SCOPE, payment.name()).update();
+                WHERE refund.caller = ? AND refund.operation_key = ?""").params(CALLER, payment.name()).update();
         PaymentRows.await(
                 () -> "the expiry of " + payment.name(),
                 () -> !asCallerSeesIt(payment).contains(NAME)
@@ -90,7 +90,7 @@ class RetentionIT {
 
         Response answer = OPERATORS.post(
                 SharedStack.VIEWER,
-                "/payments/" + SCOPE + "/" + payment.name() + "/erase",
+                "/payments/" + CALLER + "/" + payment.name() + "/erase",
                 "{\"reason\":\"ticket 4711\"}");
 
         assertThat(answer.brief()).isEqualTo("403 role_missing");
@@ -112,7 +112,7 @@ class RetentionIT {
     }
 
     private static PaymentScene registered(String name) {
-        var payment = new PaymentScene(SHOP, SCOPE, "retention_" + name, new Money(10_000, "EUR"));
+        var payment = new PaymentScene(SHOP, CALLER, "retention_" + name, new Money(10_000, "EUR"));
         STRIPE.capture(payment.atStripe(), 10_000, "eur");
         assertThat(payment.register("acct_1/test").status()).isEqualTo(201);
         return payment;
@@ -128,21 +128,21 @@ class RetentionIT {
     }
 
     private static Response ask(PaymentScene payment, long minor) {
-        return payment.caller().post("/v1/refunds", payment.name(), """
+        return payment.client().post("/v1/refunds", payment.name(), """
                 {"payment_id":"%s","amount_minor":%d,"currency":"EUR","reason":"%s is ill","metadata":{"customer":"%3$s"}}\
                 """.formatted(payment.name(), minor, NAME));
     }
 
     private static String erase(PaymentScene payment) {
-        return refunds("erase", payment.name(), "--scope", SCOPE, "--reason", "ticket 4711");
+        return refunds("erase", payment.name(), "--caller", CALLER, "--reason", "ticket 4711");
     }
 
     private static String asCallerSeesIt(PaymentScene payment) {
-        return payment.caller().get("/v1/refunds/" + payment.name()).body().toString();
+        return payment.client().get("/v1/refunds/" + payment.name()).body().toString();
     }
 
     /** The provider's replies, as operators see them. */
     private static List<String> payloads(PaymentScene payment) {
-        return OPERATORS.get("/refunds/" + SCOPE + "/" + payment.name()).body().findValuesAsString("payload");
+        return OPERATORS.get("/refunds/" + CALLER + "/" + payment.name()).body().findValuesAsString("payload");
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller.Response;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.core.Money;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 @EndToEndTest
 class ReviewIT {
 
-    private static final String SCOPE = "review-shop";
-    private static final String REFUND = "/refunds/" + SCOPE + "/odd-1";
+    private static final String CALLER = "review-shop";
+    private static final String REFUND = "/refunds/" + CALLER + "/odd-1";
 
     private static Stack stack;
     private static Shop shop;
@@ -26,7 +26,7 @@ class ReviewIT {
     @BeforeAll
     static void start() {
         stack = SharedStack.STACK;
-        shop = Shop.at(stack, SCOPE);
+        shop = Shop.at(stack, CALLER);
         operators = new OperatorProbe(stack);
     }
 
@@ -47,7 +47,7 @@ class ReviewIT {
         String id =
                 operators.get(REFUND).body().requiredAt("/refund/provider_key").asString();
         Response proposal = operators.propose(
-                SCOPE, "odd-1", "confirm_succeeded", ",\"moved_minor\":1500,\"provider_refund_id\":\"" + id + "\"");
+                CALLER, "odd-1", "confirm_succeeded", ",\"moved_minor\":1500,\"provider_refund_id\":\"" + id + "\"");
         assertThat(proposal.text("status")).isEqualTo("awaiting_approval");
         assertThat(operators.effectOf(proposal)).isEqualTo("book 15.00 TWD");
         assertThat(operators

@@ -9,8 +9,8 @@ import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -31,15 +31,15 @@ final class SharedStack {
     static final Path FOLDER = HOME.resolve(".cache/stack");
 
     /** The provider {@code stripe}. */
-    static final StandInStripe STRIPE;
+    static final FakeStripe STRIPE;
 
-    /** The other providers that have a stand-in, by name. */
-    static final Map<String, StandIn> OTHERS = new HashMap<>();
+    /** The other providers that have a fake, by name. */
+    static final Map<String, FakeProvider> OTHERS = new HashMap<>();
 
     /** Receives the events of all refunds. */
     static final Receiver RECEIVER;
 
-    /** A caller's secret is this prefix followed by its scope. */
+    /** A caller's secret is this prefix followed by its name. */
     static final String SECRET = "a-secret-of-32-letters-or-more-for-";
 
     /** The bearer key of the caller {@code mover}. */
@@ -56,7 +56,7 @@ final class SharedStack {
         Map<String, String> others = new HashMap<>();
         try {
             for (String name : List.of("adyen", "paypal", "mollie", "ecpay", "linepay")) {
-                OTHERS.put(name, StandIn.start(name));
+                OTHERS.put(name, FakeProvider.start(name));
                 others.putAll(OTHERS.get(name).environment(name));
             }
             // Else a lost reply would reach a person only after an hour.
@@ -69,7 +69,7 @@ final class SharedStack {
             }
             others.put("REFUNDS_PROVIDERS_STRIPE_REVERSE_TRANSFER", "true");
             others.put("REFUNDS_PROVIDERS_STRIPE_REFUND_APPLICATION_FEE", "true");
-            STRIPE = new StandInStripe();
+            STRIPE = new FakeStripe();
             RECEIVER = Receiver.open();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -80,7 +80,7 @@ final class SharedStack {
                         .with(others)
                         .with(
                                 "SPRING_APPLICATION_JSON",
-                                clients(
+                                callers(
                                         "told-shop",
                                         "it-shop",
                                         "it-misled",
@@ -128,26 +128,26 @@ final class SharedStack {
                         .with("REFUNDS_APPROVAL_ABOVE_TWD", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_USD", "" + Money.MAX_MINOR)
                         .with("REFUNDS_REVIEW_FOUREYESABOVE_CHF", "5000")
-                        .with("REFUNDS_CLIENTS_LIMITED_LIMITS_EUR", "10000")
-                        .with("REFUNDS_CLIENTS_THIEF_LIMITS_TWD", "100")
-                        .with("REFUNDS_CLIENTS_MOVER_BEARERKEYHASHES_0", BEARER_KEY_SHA256)
+                        .with("REFUNDS_CALLERS_LIMITED_LIMITS_EUR", "10000")
+                        .with("REFUNDS_CALLERS_THIEF_LIMITS_TWD", "100")
+                        .with("REFUNDS_CALLERS_MOVER_BEARERKEYHASHES_0", BEARER_KEY_SHA256)
                         // The default of 3 s is too short for a ledger on a busy machine.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         // Recovers a refund that lost its run quickly.
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
-                        .with("REFUNDS_CLIENTS_SHOP_EVENTS_URL", "" + RECEIVER.address())
-                        .with("REFUNDS_CLIENTS_SHOP_EVENTS_SECRET", Receiver.SECRET),
+                        .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + RECEIVER.address())
+                        .with("REFUNDS_CALLERS_SHOP_EVENTS_SECRET", Receiver.SECRET),
                 DatabaseStartup::migrate);
     }
 
     private SharedStack() {}
 
-    private static String clients(String... scopes) {
-        return Stream.of(scopes)
-                .map(scope -> """
-                        "refunds.clients.%s":{"secrets":"%s","events":{"url":"%s","secret":"%s"}}\
-                        """.formatted(scope, SECRET + scope, RECEIVER.address(), Receiver.SECRET))
+    private static String callers(String... callers) {
+        return Stream.of(callers)
+                .map(caller -> """
+                        "refunds.callers.%s":{"secrets":"%s","events":{"url":"%s","secret":"%s"}}\
+                        """.formatted(caller, SECRET + caller, RECEIVER.address(), Receiver.SECRET))
                 .collect(Collectors.joining(",", "{", "}"));
     }
 }

@@ -6,7 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.SignedRequests;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.signature.Signer;
@@ -42,7 +42,7 @@ final class Shop implements AutoCloseable {
 
     private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(2);
 
-    private final String scope;
+    private final String caller;
     private final HikariDataSource pool;
     private final JdbcClient ours;
     final JdbcClient updates;
@@ -52,8 +52,8 @@ final class Shop implements AutoCloseable {
     private final RefundClient refunds;
     final WorkflowClient temporal;
 
-    private Shop(String scope, Stack stack) {
-        this.scope = scope;
+    private Shop(String caller, Stack stack) {
+        this.caller = caller;
         SchemaAccess access = stack.applicationSchema();
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "shop", 2);
         ours = JdbcClient.create(pool);
@@ -72,12 +72,12 @@ final class Shop implements AutoCloseable {
                 WorkflowClientOptions.newBuilder()
                         .setNamespace(stack.temporal().namespace())
                         .build());
-        String secret = scope.equals(stack.client().scope()) ? stack.client().secret() : SharedStack.SECRET + scope;
-        refunds = new TemporalRefundClient(temporal, scope, secret);
+        String secret = caller.equals(stack.caller().caller()) ? stack.caller().secret() : SharedStack.SECRET + caller;
+        refunds = new TemporalRefundClient(temporal, caller, secret);
     }
 
-    static Shop at(Stack stack, String scope) {
-        return new Shop(scope, stack);
+    static Shop at(Stack stack, String caller) {
+        return new Shop(caller, stack);
     }
 
     RefundClient refunds() {
@@ -100,7 +100,7 @@ final class Shop implements AutoCloseable {
 
     /** Registers a payment that was captured elsewhere. */
     void register(String payment, Payment.ProviderRef where, Money captured) {
-        new PaymentIntake(new Transactions(pool)).register(new Payment(new Scope(scope), payment, where, captured));
+        new PaymentIntake(new Transactions(pool)).register(new Payment(new Caller(caller), payment, where, captured));
     }
 
     /** Captures a payment without registering it. Its id at the ledger is {@code wallet-<payment>/<payment>}. */
@@ -132,29 +132,29 @@ final class Shop implements AutoCloseable {
 
     /** Controls the ledger's faults for this shop's refunds. */
     FaultyLedger ledger() {
-        return new FaultyLedger(scope, ledger);
+        return new FaultyLedger(caller, ledger);
     }
 
     /** Kind and outcome of each claim, oldest first. */
     List<String> attempts(String operationKey) {
         return ours.sql("SELECT CONCAT(a.kind, ' ', a.outcome) FROM refund_attempts a JOIN refund_jobs j ON j.id ="
-                        + " a.job_id WHERE j.scope = ? AND j.operation_key = ? ORDER BY a.attempt")
-                .params(scope, operationKey)
+                        + " a.job_id WHERE j.caller = ? AND j.operation_key = ? ORDER BY a.attempt")
+                .params(caller, operationKey)
                 .query(String.class)
                 .list();
     }
 
     List<String> events(String operationKey) {
         return ours.sql("SELECT e.type FROM outbox_events e JOIN refund_jobs j ON j.id = e.job_id"
-                        + " WHERE j.scope = ? AND j.operation_key = ? ORDER BY e.id")
-                .params(scope, operationKey)
+                        + " WHERE j.caller = ? AND j.operation_key = ? ORDER BY e.id")
+                .params(caller, operationKey)
                 .query(String.class)
                 .list();
     }
 
     String state(String operationKey) {
-        return ours.sql("SELECT state FROM refund_jobs WHERE scope = ? AND operation_key = ?")
-                .params(scope, operationKey)
+        return ours.sql("SELECT state FROM refund_jobs WHERE caller = ? AND operation_key = ?")
+                .params(caller, operationKey)
                 .query(String.class)
                 .single();
     }
@@ -162,8 +162,8 @@ final class Shop implements AutoCloseable {
     /** The state, with the reason of a review or of a failure. */
     String stateAndReason(String operationKey) {
         return ours.sql("SELECT CONCAT_WS(' ', state, review_reason, failure_code) FROM refund_jobs"
-                        + " WHERE scope = ? AND operation_key = ?")
-                .params(scope, operationKey)
+                        + " WHERE caller = ? AND operation_key = ?")
+                .params(caller, operationKey)
                 .query(String.class)
                 .single();
     }
@@ -189,8 +189,8 @@ final class Shop implements AutoCloseable {
     /** Moves the first send into the past; {@code ago} is an SQL interval. */
     void backdateFirstSend(String operationKey, String ago) {
         updates.sql("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL " + ago
-                        + " WHERE scope = ? AND operation_key = ?")
-                .params(scope, operationKey)
+                        + " WHERE caller = ? AND operation_key = ?")
+                .params(caller, operationKey)
                 .update();
     }
 
@@ -198,8 +198,8 @@ final class Shop implements AutoCloseable {
     void backdateSends(String operationKey, String ago) {
         updates.sql(
                         "UPDATE refund_attempts a JOIN refund_jobs j ON j.id = a.job_id SET a.called_at = a.called_at - INTERVAL "
-                                + ago + " WHERE j.scope = ? AND j.operation_key = ? AND a.kind = 'send'")
-                .params(scope, operationKey)
+                                + ago + " WHERE j.caller = ? AND j.operation_key = ? AND a.kind = 'send'")
+                .params(caller, operationKey)
                 .update();
         // Last. A write between the two would else see an expired limit beside a send in flight, and wait an hour.
         backdateFirstSend(operationKey, ago);
@@ -218,9 +218,9 @@ final class Shop implements AutoCloseable {
     String booked(String operationKey) {
         return ours.sql("SELECT CONCAT(COALESCE((SELECT SUM(r.amount_minor) FROM outflows r WHERE r.job_id = j.id"
                         + " AND r.booked_at IS NOT NULL AND r.state = 'confirmed'), 0), ', reserved ',"
-                        + " p.reserved_minor) FROM refund_jobs j JOIN payments p ON p.scope = j.scope"
-                        + " AND p.payment_id = j.payment_id WHERE j.scope = ? AND j.operation_key = ?")
-                .params(scope, operationKey)
+                        + " p.reserved_minor) FROM refund_jobs j JOIN payments p ON p.caller = j.caller"
+                        + " AND p.payment_id = j.payment_id WHERE j.caller = ? AND j.operation_key = ?")
+                .params(caller, operationKey)
                 .query(String.class)
                 .single();
     }
@@ -233,8 +233,8 @@ final class Shop implements AutoCloseable {
     /** The refund's observations in the order of storing, each as {@code event succeeded}. */
     List<String> evidence(String operationKey) {
         return ours.sql("SELECT CONCAT(o.kind, ' ', o.outcome) FROM provider_observations o JOIN refund_jobs j ON j.id"
-                        + " = o.job_id WHERE j.scope = ? AND j.operation_key = ? ORDER BY o.id")
-                .params(scope, operationKey)
+                        + " = o.job_id WHERE j.caller = ? AND j.operation_key = ? ORDER BY o.id")
+                .params(caller, operationKey)
                 .query(String.class)
                 .list();
     }
@@ -244,23 +244,23 @@ final class Shop implements AutoCloseable {
         return Duration.ofMillis(
                 ours.sql("SELECT TIMESTAMPDIFF(MICROSECOND, MIN(a.claimed_at), MAX(a.claimed_at)) DIV 1000"
                                 + " FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
-                                + " WHERE j.scope = ? AND j.operation_key LIKE ?")
-                        .params(scope, keyPrefix + "%")
+                                + " WHERE j.caller = ? AND j.operation_key LIKE ?")
+                        .params(caller, keyPrefix + "%")
                         .query(Long.class)
                         .single());
     }
 
     long storedRefunds(String keyPrefix) {
-        return ours.sql("SELECT COUNT(*) FROM refund_jobs WHERE scope = ? AND operation_key LIKE ?")
-                .params(scope, keyPrefix + "%")
+        return ours.sql("SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND operation_key LIKE ?")
+                .params(caller, keyPrefix + "%")
                 .query(Long.class)
                 .single();
     }
 
-    /** The number of this scope's refunds in this state. */
+    /** The number of this caller's refunds in this state. */
     long count(String state) {
-        return ours.sql("SELECT COUNT(*) FROM refund_jobs WHERE scope = ? AND state = ?")
-                .params(scope, state)
+        return ours.sql("SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND state = ?")
+                .params(caller, state)
                 .query(Long.class)
                 .single();
     }
@@ -274,7 +274,7 @@ final class Shop implements AutoCloseable {
         return page.items().stream().map(Item::refunded_minor).toList();
     }
 
-    /** Waits until no refund of any scope is ready or running. */
+    /** Waits until no refund of any caller is ready or running. */
     void awaitIdle() {
         awaitZero("open refunds", this::open);
     }
@@ -313,7 +313,7 @@ final class Shop implements AutoCloseable {
 
     /** Takeovers and calls with an unknown result, each as {@code shop/r-1 attempt 2 send unknown, taken_over}. */
     List<String> irregularAttempts() {
-        return ours.sql("SELECT CONCAT(j.scope, '/', j.operation_key, ' attempt ', a.attempt, ' ', a.kind, ' ',"
+        return ours.sql("SELECT CONCAT(j.caller, '/', j.operation_key, ' attempt ', a.attempt, ' ', a.kind, ' ',"
                         + " COALESCE(a.outcome, 'nothing'), ', ', a.ended_as) FROM refund_attempts a"
                         + " JOIN refund_jobs j ON j.id = a.job_id WHERE a.ended_as = 'taken_over' OR a.outcome = 'unknown'"
                         + " OR (a.called_at IS NOT NULL AND a.outcome IS NULL)")
@@ -344,7 +344,7 @@ final class Shop implements AutoCloseable {
                 .single();
     }
 
-    /** Waits until an unverified success webhook for this refund is stored. */
+    /** Waits until a success webhook that is only a hint for this refund is stored. */
     void awaitEvent(String operationKey) {
         await("an event", operationKey, () -> successWebhooks(operationKey) > 0);
     }
@@ -369,9 +369,9 @@ final class Shop implements AutoCloseable {
 
     private long successWebhooks(String operationKey) {
         return ours.sql("SELECT COUNT(*) FROM provider_observations o JOIN refund_jobs j ON j.id = o.job_id"
-                        + " WHERE j.scope = ? AND j.operation_key = ? AND o.kind = 'event' AND o.outcome = 'succeeded'"
-                        + " AND NOT o.verified")
-                .params(scope, operationKey)
+                        + " WHERE j.caller = ? AND j.operation_key = ? AND o.kind = 'event' AND o.outcome = 'succeeded'"
+                        + " AND NOT o.is_proof")
+                .params(caller, operationKey)
                 .query(Long.class)
                 .single();
     }

@@ -10,7 +10,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.database.ObservedApplication;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
@@ -47,14 +47,14 @@ class SilentProviderIT {
     @TempDir
     private Path folder;
 
-    private StandInStripe stripe;
+    private FakeStripe stripe;
     private PausePointServer observer;
     private Stack stack;
     private Shop shop;
 
     @BeforeEach
     void start() throws IOException {
-        stripe = new StandInStripe();
+        stripe = new FakeStripe();
         observer = new PausePointServer();
         stack = Stack.start(
                 Progress.to(System.out),
@@ -62,7 +62,7 @@ class SilentProviderIT {
                         .with(ObservedApplication.PORT, observer.port())
                         .withProgram(PausePointServer.program()),
                 DatabaseStartup::migrate);
-        shop = Shop.at(stack, stack.client().scope());
+        shop = Shop.at(stack, stack.caller().caller());
     }
 
     @AfterEach
@@ -105,7 +105,7 @@ class SilentProviderIT {
     private void asks(String payment, int refunds) throws InterruptedException {
         List<Callable<Acceptance>> requests = IntStream.range(0, refunds)
                 .mapToObj(i -> new NewRefund(payment + "-" + i, payment, new Money(1, "EUR")))
-                .<Callable<Acceptance>>map(order -> () -> shop.refunds().request(order))
+                .<Callable<Acceptance>>map(request -> () -> shop.refunds().request(request))
                 .toList();
         try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
             assertThat(callers.invokeAll(requests).stream().map(Future::resultNow))

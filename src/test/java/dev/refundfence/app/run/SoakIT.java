@@ -28,7 +28,7 @@ class SoakIT {
 
     private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("soak.seconds", 360));
     private static final Duration SLOWLY = Duration.ofMillis(700);
-    private static final double CALLS_PER_SECOND = 50;
+    private static final double REQUESTS_PER_SECOND = 50;
 
     /** The sum of the lease, an admission, the longest polling interval after a minute of faults, and a backoff. */
     private static final Duration LONGEST_END = Duration.ofMinutes(3);
@@ -55,14 +55,14 @@ class SoakIT {
                         .with("REFUNDS_LEASE", "15s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
-                        .with("REFUNDS_PROVIDERS_LEDGER_CALLS_PER_SECOND", "" + CALLS_PER_SECOND)
+                        .with("REFUNDS_PROVIDERS_LEDGER_REQUESTS_PER_SECOND", "" + REQUESTS_PER_SECOND)
                         // A payment's refunds wait this long after one has failed with an unanswered send.
                         .with("REFUNDS_PROVIDERS_LEDGER_CONTRACT_MAX_IN_FLIGHT", "45s")
                         .with(ProcessLogs.SETTING, "debug")
                         .with(ObservedApplication.PORT, observer.port())
                         .withProgram(PausePointServer.program()),
                 DatabaseStartup::migrate);
-        shop = Shop.at(stack, stack.client().scope());
+        shop = Shop.at(stack, stack.caller().caller());
         List<Instance> killed = List.of(stack.application(), stack.addApplication());
         Instance stalled = stack.addApplication();
         killed.forEach(Instance::start);
@@ -130,7 +130,7 @@ class SoakIT {
                 logs.blockedWrites(),
                 logs.refusedCalls(),
                 run.toQuiet().toSeconds());
-        assertThat(Invariants.of(stack, CALLS_PER_SECOND).violations(System.out))
+        assertThat(Invariants.of(stack, REQUESTS_PER_SECOND).violations(System.out))
                 .isEmpty();
         assertThat(run.toQuiet()).isLessThan(LONGEST_END);
         assertThat(shop.takeovers() + shop.lateReplies() + logs.blockedWrites() + logs.refusedCalls())

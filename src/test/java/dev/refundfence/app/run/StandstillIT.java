@@ -3,7 +3,7 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.metrics.StandstillMonitor;
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @Tag("slow")
 class StandstillIT {
 
-    private static final String SCOPE = "standstill";
+    private static final String CALLER = "standstill";
     private static final String BANNER = "Refunds at Ledger are due, and none is being sent.";
     private static final List<String> KEYS = List.of("still-1", "still-2");
 
@@ -24,9 +24,9 @@ class StandstillIT {
     @Test
     void every_page_and_the_metric_tell_of_a_standstill_until_refunds_move_again() {
         DeskBrowser.assumeInstalled();
-        try (DeskScene scene = new DeskScene(SCOPE);
+        try (DeskScene scene = new DeskScene(CALLER);
                 DeskBrowser ann = scene.ann()) {
-            var caller = new OrdersCaller(scene.stack.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE);
+            var caller = new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
             Metrics metrics = Metrics.of(scene.stack);
             scene.shop.allowSends(false);
             try {
@@ -74,8 +74,8 @@ class StandstillIT {
     // The sends of earlier tests must be old too.
     private static void threeMinutesPass(DeskScene scene) {
         scene.sql()
-                .sql("UPDATE refund_jobs SET next_run_at = next_run_at - INTERVAL 3 MINUTE WHERE scope = ?")
-                .param(SCOPE)
+                .sql("UPDATE refund_jobs SET next_run_at = next_run_at - INTERVAL 3 MINUTE WHERE caller = ?")
+                .param(CALLER)
                 .update();
         scene.sql()
                 .sql("UPDATE provider_observations SET received_at = received_at - INTERVAL 3 MINUTE"

@@ -2,14 +2,14 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.standin.StandIn.Fault;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeProvider.Fault;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** End-to-end refunds against {@link StandInStripe}. */
+/** End-to-end refunds against {@link FakeStripe}. */
 @EndToEndTest
 class StripeIT {
 
@@ -30,9 +30,9 @@ class StripeIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String PAID_ONCE = "succeeded, moved [1500], booked 1500, reserved 0";
 
-    private static StandInStripe stripe;
+    private static FakeStripe stripe;
     private static Stack stack;
-    private static String scope;
+    private static String caller;
     private static Shop shop;
     private static LostCommits lost;
 
@@ -40,8 +40,8 @@ class StripeIT {
     static void start() {
         stripe = SharedStack.STRIPE;
         stack = SharedStack.STACK;
-        scope = stack.client().scope();
-        shop = Shop.at(stack, scope);
+        caller = stack.caller().caller();
+        shop = Shop.at(stack, caller);
         lost = new LostCommits(stack.applicationSchema());
     }
 
@@ -140,14 +140,14 @@ class StripeIT {
         takes("lost", 3 * AMOUNT);
         asks("lost");
         assertThat(end("lost")).isEqualTo(PAID_ONCE);
-        lost.deleteRefund(scope, "lost");
+        lost.deleteRefund(caller, "lost");
         stripe.forgetKeys();
         lost.adopt();
 
         // Over HTTP, because through Temporal the caller would get the remembered result.
-        OrdersCaller caller =
-                new OrdersCaller(stack.applicationUrl(), scope, stack.client().secret());
-        assertThat(caller.post("/v1/refunds", "lost", OrdersCaller.refundBody("pay-lost", AMOUNT, "EUR"))
+        IntakeClient client =
+                new IntakeClient(stack.applicationUrl(), caller, stack.caller().secret());
+        assertThat(client.post("/v1/refunds", "lost", IntakeClient.refundBody("pay-lost", AMOUNT, "EUR"))
                         .status())
                 .isEqualTo(201);
 

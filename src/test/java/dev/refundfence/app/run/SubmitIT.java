@@ -44,7 +44,7 @@ class SubmitIT {
     void start() {
         stack = Stack.start(
                 Progress.to(System.out), StackPlan.temporary(home.resolve(".cache/stack")), DatabaseStartup::migrate);
-        shop = Shop.at(stack, stack.client().scope());
+        shop = Shop.at(stack, stack.caller().caller());
         house = new CommandFixture(home, stack.addresses());
     }
 
@@ -101,8 +101,8 @@ class SubmitIT {
     private void killOnceAccepted(Path file, int lines) throws Exception {
         Map<String, String> who = Map.of(
                 "REFUNDS_URL", stack.applicationUrl(),
-                "REFUNDS_CLIENT", stack.client().scope(),
-                "REFUNDS_SECRET", stack.client().secret());
+                "REFUNDS_CALLER", stack.caller().caller(),
+                "REFUNDS_SECRET", stack.caller().secret());
         Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", file);
         try {
             awaits(

@@ -13,18 +13,18 @@ import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundWorkflow;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import dev.refundfence.workflow.contract.TaskQueues;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.UpdateOptions;
@@ -76,11 +76,11 @@ class TheftIT {
     }
 
     @Test
-    void only_the_scopes_own_secret_registers_refunds_reads_and_cancels() throws Exception {
+    void only_the_callers_own_secret_registers_refunds_reads_and_cancels() throws Exception {
         victim.captureAtLedger("loot-1", 1500, "TWD");
         RefundClient impostor = new TemporalRefundClient(victim.temporal, "victim", SharedStack.SECRET + "thief");
-        NewRefund order = new NewRefund("loot-1", "loot-1", new Money(600, "TWD"));
-        var unsignedPayment = new PaymentOrder("victim", "loot-1", "ledger", null, "wallet-loot-1/loot-1", 1500, "TWD");
+        NewRefund request = new NewRefund("loot-1", "loot-1", new Money(600, "TWD"));
+        var unsignedPayment = new PaymentRequest("victim", "loot-1", "ledger", null, "wallet-loot-1/loot-1", 1500, "TWD");
 
         assertThat(unsigned("PaymentWorkflow", "payment/loot-1", unsignedPayment, RegisterResult.class)
                         .code())
@@ -88,20 +88,20 @@ class TheftIT {
         assertThatThrownBy(() -> impostor.register(payment("loot-1"))).isInstanceOf(CredentialsRefusedException.class);
         assertThat(victim.refunds().register(payment("loot-1"))).isEqualTo(new Registration.Registered());
 
-        var unsignedOrder = new RefundOrder("victim", "loot-1", "loot-1", 600, "TWD", null, null);
-        assertThat(unsigned("RefundWorkflow", "refund/victim/loot-1", unsignedOrder, RefundResult.class)
+        var unsignedRequest = new RefundRequest("victim", "loot-1", "loot-1", 600, "TWD", null, null);
+        assertThat(unsigned("RefundWorkflow", "refund/victim/loot-1", unsignedRequest, RefundResult.class)
                         .code())
                 .isEqualTo("signature_missing");
-        assertThatThrownBy(() -> impostor.request(order)).isInstanceOf(CredentialsRefusedException.class);
+        assertThatThrownBy(() -> impostor.request(request)).isInstanceOf(CredentialsRefusedException.class);
         assertThat(victim.storedRefunds("loot-1")).isZero();
 
-        victim.refunds().request(order);
+        victim.refunds().request(request);
         assertThatThrownBy(() -> impostor.cancel("loot-1")).isInstanceOf(CredentialsRefusedException.class);
         assertThatThrownBy(() -> impostor.status("loot-1")).isInstanceOf(CredentialsRefusedException.class);
         assertThat(unsigned(
                         "StatusWorkflow",
                         "status/loot-1",
-                        new StatusOrder("victim", "loot-1", null, 0, null),
+                        new StatusRequest("victim", "loot-1", null, 0, null),
                         String.class))
                 .isNull();
         assertThat(victim.refunds().await("loot-1", Duration.ofMinutes(1)).state())
@@ -110,14 +110,14 @@ class TheftIT {
     }
 
     @Test
-    void answer_that_was_planted_under_an_orders_hash_is_not_heard() throws Exception {
+    void answer_that_was_planted_under_a_requests_hash_is_not_heard() throws Exception {
         victim.capture("loot-4", 1500, "TWD");
         victim.refunds().request(new NewRefund("loot-4", "loot-4", new Money(100, "TWD")));
         NewRefund other = new NewRefund("loot-4", "loot-4", new Money(999, "TWD"));
-        RefundRequest request = ((RefundOrders.Parsed)
-                        RefundOrders.parse(new RefundOrder("victim", "loot-4", "loot-4", 999, "TWD", null, null)))
+        ValidRefundRequest request = ((RefundRequestValidator.Parsed)
+                        RefundRequestValidator.parse(new RefundRequest("victim", "loot-4", "loot-4", 999, "TWD", null, null)))
                 .request();
-        RefundOrder stored = RefundOrder.keyOnly("victim", "loot-4");
+        RefundRequest stored = RefundRequest.keyOnly("victim", "loot-4");
         victim.refunds().await("loot-4", Duration.ofMinutes(1));
         RefundWorkflow run = victim.temporal.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(request));
         AcceptResult planted = WorkflowClient.executeUpdateWithStart(
@@ -165,7 +165,7 @@ class TheftIT {
         "x, X-Nothing, 401 bearer_key_invalid",
         "'', X-Forwarded-For, 403 https_required"
     })
-    void a_bearer_key_opens_only_its_own_scope_and_not_over_plain_http(String typo, String header, String answer) {
+    void a_bearer_key_opens_only_its_own_caller_and_not_over_plain_http(String typo, String header, String answer) {
         victim.capture("loot-5", 1500, "TWD");
 
         assertThat(RestClient.create(SharedStack.STACK.applicationUrl())
@@ -173,7 +173,7 @@ class TheftIT {
                         .uri("/v1/payments/loot-5")
                         .header(
                                 "Authorization",
-                                "Bearer " + SharedStack.STACK.client().bearerKey() + typo)
+                                "Bearer " + SharedStack.STACK.caller().bearerKey() + typo)
                         .header(header, "203.0.113.7")
                         .<String>exchange(
                                 (request, response) -> response.getStatusCode().value() + " "

@@ -16,7 +16,7 @@ import dev.refundfence.services.Jars;
 import dev.refundfence.services.MysqlNode;
 import dev.refundfence.services.Ports;
 import dev.refundfence.services.Progress;
-import dev.refundfence.standin.StandIn.Fault;
+import dev.refundfence.fake.FakeProvider.Fault;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -172,8 +172,8 @@ class UpgradeIT {
     private RefundClient client(Instance instance) {
         return new HttpRefundClient(
                 URI.create(instance.url()),
-                scene.stack.client().scope(),
-                scene.stack.client().secret(),
+                scene.stack.caller().caller(),
+                scene.stack.caller().secret(),
                 Duration.ofSeconds(3),
                 HttpClient.newHttpClient());
     }
@@ -231,7 +231,7 @@ class UpgradeIT {
     private Path compileWorkflowWithAnotherStep() throws IOException {
         String source = Files.readString(
                 Folders.home().resolve("workflows/src/main/java/dev/refundfence/workflow/RefundWorkflowImpl.java"));
-        String run = "public RefundResult run(RefundOrder order) {";
+        String run = "public RefundResult run(RefundRequest request) {";
         assertThat(source).containsOnlyOnce(run);
         Path changed = Files.writeString(
                 folder.resolve("RefundWorkflowImpl.java"),

@@ -4,7 +4,7 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.client.Batch;
 import dev.refundfence.client.BatchClient;
 import dev.refundfence.client.HttpRefundClient;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class UploadedFilesIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final String SCOPE = STACK.client().scope();
+    private static final String CALLER = STACK.caller().caller();
     private static final String HEADER =
             "operation_key;provider;provider_payment_id;captured;amount;reason;currency\r\n";
 
@@ -33,7 +33,7 @@ class UploadedFilesIT {
     private Path folder;
 
     @AutoClose
-    private final Shop shop = Shop.at(STACK, SCOPE);
+    private final Shop shop = Shop.at(STACK, CALLER);
 
     @AutoClose
     @SuppressWarnings("UnusedVariable") // While it is open, commands find the stack.
@@ -67,7 +67,7 @@ class UploadedFilesIT {
         assertThat(SharedStack.STRIPE.moved("pi_upload_2")).containsExactly(1_250L);
         assertThat(SharedStack.STRIPE.moved("pi_upload_3")).containsExactly(150L);
         var caller =
-                new OrdersCaller(STACK.applicationUrl(), SCOPE, STACK.client().secret());
+                new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
         assertThat(caller.get("/v1/refunds?batch_id=" + id(paid)).raw().body())
                 .contains("upload_1", "upload_2")
                 .doesNotContain("upload_3");
@@ -92,22 +92,22 @@ class UploadedFilesIT {
         Path file = file(line("by_operator", "5", ""));
         OperatorProbe operators = new OperatorProbe(STACK);
 
-        String uploaded = refunds("submit", "--yes", "--scope", SCOPE, file);
+        String uploaded = refunds("submit", "--yes", "--caller", CALLER, file);
         String path = "/batches/" + id(uploaded);
         String digest = "{\"digest\":\"" + operators.get(path).text("digest") + "\"}";
 
         assertThat(uploaded).contains("must approve").endsWith("exit 4");
-        assertThat(refunds("submit", "--yes", "--scope", SCOPE, file))
+        assertThat(refunds("submit", "--yes", "--caller", CALLER, file))
                 .contains("must approve")
                 .endsWith("exit 4");
-        OrdersCaller caller =
-                new OrdersCaller(STACK.applicationUrl(), SCOPE, STACK.client().secret());
+        IntakeClient caller =
+                new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
         assertThat(caller.post("/v1" + path + "/start", null, digest).brief()).isEqualTo("403 approval_required");
         assertThat(caller.get("/v1" + path).body().has("uploaded_by")).isFalse();
         assertThat(operators.post(SharedStack.VIEWER, path + "/cancel", "{}").brief())
                 .isEqualTo("403 role_missing");
-        assertThat(refunds("submit", "--scope", "nobody", file))
-                .contains("scope_unknown")
+        assertThat(refunds("submit", "--caller", "nobody", file))
+                .contains("caller_unknown")
                 .endsWith("exit 2");
         assertThat(SharedStack.STRIPE.moved("pi_by_operator")).isEmpty();
 
@@ -115,7 +115,7 @@ class UploadedFilesIT {
                         .post(STACK.operators().second(), path + "/start", digest)
                         .status())
                 .isEqualTo(200);
-        assertThat(refunds("submit", "--scope", SCOPE, file)).endsWith("exit 0");
+        assertThat(refunds("submit", "--caller", CALLER, file)).endsWith("exit 0");
         assertThat(SharedStack.STRIPE.moved("pi_by_operator")).containsExactly(500L);
     }
 
@@ -123,8 +123,8 @@ class UploadedFilesIT {
     void java_client_previews_pauses_and_cancels() throws IOException {
         BatchClient batches = new HttpRefundClient(
                         URI.create(STACK.applicationUrl()),
-                        SCOPE,
-                        STACK.client().secret())
+                        CALLER,
+                        STACK.caller().secret())
                 .batches();
         Duration timeout = Duration.ofMinutes(1);
         assertThat(batches.upload(file("x;y\r\n"), timeout)).hasFieldOrPropertyWithValue("code", "line_damaged");

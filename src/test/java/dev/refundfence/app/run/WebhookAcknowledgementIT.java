@@ -2,13 +2,13 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInAdyen;
-import dev.refundfence.standin.Webhook;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.Webhook;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
 import java.net.URI;
@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class WebhookAcknowledgementIT {
 
-    private static final String SCOPE = "others";
-    private static final StandInAdyen ADYEN = (StandInAdyen) SharedStack.OTHERS.get("adyen");
+    private static final String CALLER = "others";
+    private static final FakeAdyen ADYEN = (FakeAdyen) SharedStack.OTHERS.get("adyen");
     private static final AtomicLong PAYMENTS = new AtomicLong(22_000);
 
     private static Shop shop;
@@ -39,7 +39,7 @@ class WebhookAcknowledgementIT {
 
     @BeforeAll
     static void start() {
-        shop = Shop.at(SharedStack.STACK, SCOPE);
+        shop = Shop.at(SharedStack.STACK, CALLER);
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     }
 
@@ -72,7 +72,7 @@ class WebhookAcknowledgementIT {
             paypal | {"id":"WH-odd","event_type":"PAYMENT.CAPTURE.REFUNDED","resource":{"total":"5.00"}}
             """)
     void an_event_that_is_not_understood_is_stored_whole(String provider, String event) throws Exception {
-        assertThat(post(provider, standIn(provider).signed(event))).isBetween(200, 204);
+        assertThat(post(provider, fake(provider).signed(event))).isBetween(200, 204);
 
         assertThat(shop.updates
                         .sql("SELECT payload FROM provider_observations WHERE provider = ? AND job_id IS NULL")
@@ -140,7 +140,7 @@ class WebhookAcknowledgementIT {
         String url = SharedStack.STACK.applicationUrl();
         assertThat(RawRequest.call(
                         url,
-                        "GET /desk/payment?scope=" + SCOPE + "&id=" + payment,
+                        "GET /desk/payment?caller=" + CALLER + "&id=" + payment,
                         RawRequest.session(url, SharedStack.VIEWER)))
                 .contains("Never collected, says the provider (CANCELLATION)");
     }
@@ -205,12 +205,12 @@ class WebhookAcknowledgementIT {
     }
 
     private static String refundable(String payment) {
-        return new OrdersCaller(SharedStack.STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE)
+        return new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
                 .get("/v1/payments/" + payment)
                 .text("refundable_minor");
     }
 
-    private static StandIn standIn(String provider) {
+    private static FakeProvider fake(String provider) {
         return provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
     }
 

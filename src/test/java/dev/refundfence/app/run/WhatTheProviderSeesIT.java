@@ -2,9 +2,9 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.orders.OrdersCaller;
+import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.core.Money;
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.store.payment.Payment;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,16 +23,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class WhatTheProviderSeesIT {
 
-    private static final String SCOPE = "others";
+    private static final String CALLER = "others";
 
     private static Shop shop;
 
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private StandIn standIn = SharedStack.STRIPE;
+    private FakeProvider fake = SharedStack.STRIPE;
 
     @BeforeAll
     static void start() {
-        shop = Shop.at(SharedStack.STACK, SCOPE);
+        shop = Shop.at(SharedStack.STACK, CALLER);
     }
 
     @AfterAll
@@ -42,7 +42,7 @@ class WhatTheProviderSeesIT {
 
     @AfterEach
     void stopObserving() {
-        standIn.observe((request, reply) -> {});
+        fake.observe((request, reply) -> {});
     }
 
     @ParameterizedTest
@@ -54,30 +54,30 @@ class WhatTheProviderSeesIT {
             """)
     void reason_and_order_number_arrive_and_a_refund_whose_reply_is_lost_is_still_found(
             String provider, String orderNumber, String reason) throws InterruptedException {
-        standIn = provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
-        String payment = standIn.paymentId(5_001);
-        standIn.capture(payment, 10_000, "EUR");
-        standIn.injectFaults(payment, StandIn.Fault.REPLY_IS_LOST);
+        fake = provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
+        String payment = fake.paymentId(5_001);
+        fake.capture(payment, 10_000, "EUR");
+        fake.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
         register(provider, payment);
 
         ask(payment);
         shop.awaitAttempt(payment, "send unknown");
         if (provider.equals("adyen")) {
             try (HttpClient http = HttpClient.newHttpClient()) {
-                standIn.signed(standIn.events().getLast())
+                fake.signed(fake.events().getLast())
                         .postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/adyen"));
             }
         }
 
         shop.awaitState(payment, "succeeded");
-        assertThat(standIn.moved(payment)).containsExactly(3_000L);
+        assertThat(fake.moved(payment)).containsExactly(3_000L);
         assertThat(requests.getFirst()).contains(orderNumber, reason);
     }
 
     @Test
     void an_operators_reason_is_for_the_approver_and_stays_here() {
-        var scene = new PaymentScene(shop, SCOPE, "internal", new Money(10_000, "EUR"));
-        standIn.capture(scene.atStripe(), 10_000, "EUR");
+        var scene = new PaymentScene(shop, CALLER, "internal", new Money(10_000, "EUR"));
+        fake.capture(scene.atStripe(), 10_000, "EUR");
         observe(scene.atStripe());
         scene.register("acct_1/test");
 
@@ -107,12 +107,12 @@ class WhatTheProviderSeesIT {
         observe(payment);
         shop.register(
                 payment,
-                new Payment.ProviderRef(provider, standIn.settings().get("account"), payment),
+                new Payment.ProviderRef(provider, fake.settings().get("account"), payment),
                 new Money(10_000, "EUR"));
     }
 
     private void observe(String payment) {
-        standIn.observe((request, reply) -> {
+        fake.observe((request, reply) -> {
             if (request.method().equals("POST") && (request.path() + request.body()).contains(payment)) {
                 requests.add(request.body());
             }
@@ -123,7 +123,7 @@ class WhatTheProviderSeesIT {
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","reason":"Return","metadata":{"order":"A-1001"}}\
                 """.formatted(payment);
-        assertThat(new OrdersCaller(SharedStack.STACK.applicationUrl(), SCOPE, SharedStack.SECRET + SCOPE)
+        assertThat(new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
                         .post("/v1/refunds", payment, body)
                         .status())
                 .isEqualTo(201);

@@ -297,7 +297,7 @@ class ChartTest {
                 objects.get("ConfigMap/refunds").at("/data/settings.yml").asString());
         for (String key : List.of(
                 "refunds.db.password",
-                "refunds.clients.shop.secrets",
+                "refunds.callers.shop.secrets",
                 "refunds.providers.ledger.secret",
                 "refunds.desk.session-key")) {
             write("run/secrets/refunds/" + key, secret + "\n");
@@ -318,8 +318,8 @@ class ChartTest {
         assertThat(SettingsCheck.validate(Binder.get(environment))).isEmpty();
         RefundsProperties settings = Binder.get(environment).bindOrCreate("refunds", RefundsProperties.class);
         assertThat(settings.db().password()).isEqualTo(secret);
-        assertThat(settings.clients().get("shop").secrets()).containsExactly(secret);
-        assertThat(settings.clients().get("shop").limits()).containsEntry("EUR", 5_000_000L);
+        assertThat(settings.callers().get("shop").secrets()).containsExactly(secret);
+        assertThat(settings.callers().get("shop").limits()).containsEntry("EUR", 5_000_000L);
     }
 
     private void write(String file, String text) throws IOException {

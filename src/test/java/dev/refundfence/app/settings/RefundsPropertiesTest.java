@@ -79,14 +79,14 @@ class RefundsPropertiesTest {
                 "refunds.providers.ledger.type|square",
                 "refunds.providers.ledger.base-url|ledger:8090",
                 "refunds.providers.ledger.settlement-format|excel",
-                "refunds.providers.ledger.client|Not A Scope",
+                "refunds.providers.ledger.caller|Not A Caller",
                 "refunds.providers.ledger.secret|too short",
                 "refunds.providers.ledger.order-number-from|payment-id",
                 "refunds.providers.ledger.send-reason|true",
                 "refunds.providers.ledger.webhook-secrets|too short",
                 "refunds.providers.ledger.connect-timeout|0s",
                 "refunds.providers.ledger.read-timeout|0s",
-                "refunds.providers.ledger.calls-per-second|0",
+                "refunds.providers.ledger.requests-per-second|0",
                 "refunds.providers.ledger.contract.key-life|-1s",
                 "refunds.providers.ledger.contract.visibility-delay|-1s",
                 "refunds.providers.ledger.contract.not-found-times|0",
@@ -97,15 +97,15 @@ class RefundsPropertiesTest {
                 "refunds.providers.ledger.contract.unknown-for|-1s",
                 "refunds.providers.ledger.contract.max-in-flight|-1s",
                 "refunds.signature-window|0s",
-                "refunds.clients.shop.secrets|too short",
-                "refunds.clients.shop.requests-per-second|0",
-                "refunds.clients.shop.bearer-key-hashes|the key itself",
+                "refunds.callers.shop.secrets|too short",
+                "refunds.callers.shop.requests-per-second|0",
+                "refunds.callers.shop.bearer-key-hashes|the key itself",
                 "refunds.review.four-eyes-above.TWD|-1",
                 "refunds.review.four-eyes-above.dollars|1",
                 "refunds.approval.above.EUR|-1",
                 "refunds.approval.above.ERU|1",
-                "refunds.clients.shop.events.url|ftp://shop/hook",
-                "refunds.clients.shop.events.secret|too short",
+                "refunds.callers.shop.events.url|ftp://shop/hook",
+                "refunds.callers.shop.events.secret|too short",
             })
     void impossible_setting_is_a_fault_that_names_it(String key, String value) {
         String setting = key.substring(key.lastIndexOf('.') + 1);
@@ -227,8 +227,8 @@ class RefundsPropertiesTest {
 
     @Test
     void events_are_sent_nowhere_unless_address_and_secret_are_given_and_neither_is_printed() {
-        String url = "refunds.clients.shop.events.url";
-        String secret = "refunds.clients.shop.events.secret";
+        String url = "refunds.callers.shop.events.url";
+        String secret = "refunds.callers.shop.events.secret";
         Map<String, String> both = Map.of(url, "https://shop/hook?token=t", secret, "whsec_" + "c2Vj".repeat(8));
 
         assertThat(receiver(Map.of())).isEmpty();
@@ -247,12 +247,12 @@ class RefundsPropertiesTest {
 
     private static Optional<Webhook> receiver(Map<String, String> changes) {
         assertThat(faults(ofShop(changes))).isEmpty();
-        return bind(ofShop(changes)).clients().get("shop").events().receiver();
+        return bind(ofShop(changes)).callers().get("shop").events().receiver();
     }
 
     private static Map<String, String> ofShop(Map<String, String> changes) {
         Map<String, String> all = new HashMap<>(changes);
-        all.put("refunds.clients.shop.secrets", "s".repeat(32));
+        all.put("refunds.callers.shop.secrets", "s".repeat(32));
         return all;
     }
 
@@ -347,7 +347,7 @@ class RefundsPropertiesTest {
 
     @Test
     void limit_in_no_currency_or_below_zero_is_a_fault() {
-        String shop = "refunds.clients.shop.";
+        String shop = "refunds.callers.shop.";
         assertThat(bind(Map.of(
                                 shop + "secrets",
                                 "s".repeat(32),
@@ -365,13 +365,13 @@ class RefundsPropertiesTest {
     @ParameterizedTest
     @CsvSource({
         "refunds.lease, (REFUNDS_LEASE) must be a duration",
-        "refunds.allow-unsigned-orders, true or false",
-        "refunds.providers.ledger.calls-per-second, a number",
+        "refunds.allow-unsigned-requests, true or false",
+        "refunds.providers.ledger.requests-per-second, a number",
         "refunds.providers.ledger.base-url, https://",
         "refunds.providers.ledger.contract.polling, a duration",
         "refunds.providers.ledger.webhook-secrets[1], without gaps",
         "refunds.review.four-eyes-above.eur, a whole number",
-        "refunds.clients.shop, a group",
+        "refunds.callers.shop, a group",
         "server.port, a whole number"
     })
     void value_of_the_wrong_type_is_reported_with_the_other_faults_and_not_printed(String key, String fix) {
@@ -385,9 +385,9 @@ class RefundsPropertiesTest {
 
     @Test
     void secret_with_a_line_break_is_refused_with_that_cause() {
-        assertThat(faults(Map.of("refunds.clients.shop.secrets[0]", "s".repeat(64) + "\n")))
+        assertThat(faults(Map.of("refunds.callers.shop.secrets[0]", "s".repeat(64) + "\n")))
                 .anySatisfy(fault -> assertThat(fault)
-                        .contains("REFUNDS_CLIENTS_SHOP_SECRETS_0", "line break")
+                        .contains("REFUNDS_CALLERS_SHOP_SECRETS_0", "line break")
                         .doesNotContain("sss"));
     }
 

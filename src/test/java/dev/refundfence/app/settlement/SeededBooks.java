@@ -18,7 +18,7 @@ public final class SeededBooks implements AutoCloseable {
 
     private static final int BATCH = 5_000;
 
-    private final String scope = "seeded-" + UUID.randomUUID();
+    private final String caller = "seeded-" + UUID.randomUUID();
     private final String provider;
     private final String account;
     private final Connection connection;
@@ -34,12 +34,12 @@ public final class SeededBooks implements AutoCloseable {
         connection = DriverManager.getConnection(url, schema.user(), schema.password());
         // On a busy machine a batch takes longer than the usual time-out.
         connection.setNetworkTimeout(Runnable::run, 0);
-        jobs = connection.prepareStatement("INSERT INTO refund_jobs (scope, operation_key, payment_id, provider,"
+        jobs = connection.prepareStatement("INSERT INTO refund_jobs (caller, operation_key, payment_id, provider,"
                 + " provider_account, provider_key, amount_minor, currency, state, provider_refund_id, moved_minor,"
                 + " review_reason, waits_for, waiting_since,"
                 + " created_at, updated_at, closed_at, request_hash, next_action)"
                 + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, '', 'reconcile')");
-        payments = connection.prepareStatement("INSERT INTO payments (scope, payment_id, provider, provider_account,"
+        payments = connection.prepareStatement("INSERT INTO payments (caller, payment_id, provider, provider_account,"
                 + " provider_payment_id, currency, captured_minor, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
     }
 
@@ -52,7 +52,7 @@ public final class SeededBooks implements AutoCloseable {
         LocalDateTime time = LocalDateTime.ofInstant(at, ZoneOffset.UTC);
         add(
                 jobs,
-                scope,
+                caller,
                 key,
                 key,
                 provider,
@@ -78,7 +78,7 @@ public final class SeededBooks implements AutoCloseable {
     public void payment(String key, String providerPaymentId, Money captured) throws SQLException {
         add(
                 payments,
-                scope,
+                caller,
                 key,
                 provider,
                 account,
@@ -101,10 +101,10 @@ public final class SeededBooks implements AutoCloseable {
         waiting = 0;
         try (Statement sql = connection.createStatement()) {
             String added =
-                    " FROM refund_jobs FORCE INDEX (PRIMARY) WHERE scope = '" + scope + "' AND id > " + bookedUpTo;
-            sql.execute("INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id,"
+                    " FROM refund_jobs FORCE INDEX (PRIMARY) WHERE caller = '" + caller + "' AND id > " + bookedUpTo;
+            sql.execute("INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id,"
                     + " amount_minor, currency, source, state, proven, counted_at, confirmed_at, booked_at, reversed_at)"
-                    + " SELECT provider, provider_account, 'refund', provider_refund_id, scope, payment_id, id,"
+                    + " SELECT provider, provider_account, 'refund', provider_refund_id, caller, payment_id, id,"
                     + " amount_minor, currency, 'send', IF(state = 'returned', 'reversed', 'confirmed'),"
                     + " IF(state = 'returned', 'failed', 'succeeded'), closed_at, closed_at, closed_at,"
                     + " IF(state = 'returned', closed_at, NULL)" + added

@@ -1,7 +1,7 @@
 package dev.refundfence.app.stripe;
 
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
-/** Our account at the stand-in, which the application knows as the provider {@code stripe}. */
+/** Our account at the fake, which the application knows as the provider {@code stripe}. */
 public final class StripeAccount {
 
     public static final String NAME = "acct_1/test";
@@ -21,7 +21,7 @@ public final class StripeAccount {
     private StripeAccount() {}
 
     /** Adds this provider to the plan, with the contract's waits shortened from minutes and its guarantees unchanged. */
-    public static StackPlan at(StandInStripe stripe, StackPlan plan) {
+    public static StackPlan at(FakeStripe stripe, StackPlan plan) {
         return plan.with(stripe.environment("stripe"));
     }
 

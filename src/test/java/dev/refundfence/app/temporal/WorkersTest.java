@@ -2,8 +2,8 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.activity.OrderSteps;
-import dev.refundfence.activity.OrderVerifier;
+import dev.refundfence.activity.CallerSteps;
+import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
@@ -11,7 +11,7 @@ import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.provider.ledger.LedgerContract;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.inbox.EvidenceInbox;
@@ -24,7 +24,7 @@ import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
-import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import io.temporal.client.UpdateOptions;
@@ -98,7 +98,7 @@ class WorkersTest {
     // After a caller's update the claim is an ordinary activity, which another instance may run.
     private WorkflowStub runWhoseClaimOutlivesThePreviousInstance() {
         var key = scene.key(scene.accepted());
-        RefundRequest refund = transactions.read(sql -> Jobs.request(Jobs.find(sql, key)));
+        ValidRefundRequest refund = transactions.read(sql -> Jobs.request(Jobs.find(sql, key)));
         assertThat(scene.admissions.admitDueWork()).hasSize(1);
         previous.start();
         WorkflowStub run = client.newUntypedWorkflowStub(
@@ -106,13 +106,13 @@ class WorkersTest {
                 WorkflowOptions.newBuilder(RefundStarts.options(refund))
                         .setTaskQueue(queue)
                         .build());
-        Object[] order = {RefundOrders.toWireForm(refund)};
+        Object[] request = {RefundRequestValidator.toWireForm(refund)};
         run.executeUpdateWithStart(
                 UpdateOptions.newBuilder(AcceptResult.class)
                         .setUpdateName("accept")
                         .build(),
-                order,
-                order);
+                request,
+                request);
         previous.shutdown();
         previous.awaitTermination(1, TimeUnit.MINUTES);
 
@@ -145,8 +145,8 @@ class WorkersTest {
 
     private RefundActivitiesImpl activities() {
         return new RefundActivitiesImpl(
-                new OrderSteps(
-                        new OrderVerifier(Map.of(), false),
+                new CallerSteps(
+                        new RequestVerifier(Map.of(), false),
                         new RefundRequests(
                                 StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT),
                                 new Payments(transactions),

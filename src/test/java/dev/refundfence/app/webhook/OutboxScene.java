@@ -6,12 +6,12 @@ import dev.refundfence.app.webhook.RelayConfiguration.OutboxSource;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.provider.ledger.LedgerContract;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Databases;
 import dev.refundfence.store.database.Transactions;
@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** An empty outbox on a real database, with time controlled by the test. */
 final class OutboxScene implements AutoCloseable {
 
-    private static final Scope SHOP = new Scope("shop");
+    private static final Caller SHOP = new Caller("shop");
 
     private final HikariDataSource pool;
     final Transactions transactions;
@@ -50,18 +50,18 @@ final class OutboxScene implements AutoCloseable {
                         SHOP, "pay-" + key, new Payment.ProviderRef("ledger", "default", "w/" + key), new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
         StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT)
-                .accept(new RefundRequest(
+                .accept(new ValidRefundRequest(
                         refund,
                         "pay-" + key,
                         new Money(1500, "TWD"),
-                        new RefundRequest.Extras("Ann Lee wants it", Map.of("mail", "ann@example.org"), false)));
+                        new ValidRefundRequest.Extras("Ann Lee wants it", Map.of("mail", "ann@example.org"), false)));
         new Cancellations(transactions).cancel(refund);
     }
 
     /** Adds one event to each of that many refunds, with the data {@code {"job":7,"number":1}}. */
     void oneMoreEventEach(int refunds, int number) {
         sql.sql(
-                        "INSERT INTO outbox_events (scope, event_id, job_id, type, payload, created_at)"
+                        "INSERT INTO outbox_events (caller, event_id, job_id, type, payload, created_at)"
                                 + " WITH RECURSIVE refund (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM refund WHERE id < ?)"
                                 + " SELECT 'shop', UUID(), id, 'refund.accepted', JSON_OBJECT('job', id, 'number', ?), UTC_TIMESTAMP(6) FROM refund")
                 .params(refunds, number)

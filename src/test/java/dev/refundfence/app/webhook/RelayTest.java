@@ -60,7 +60,7 @@ class RelayTest {
         assertThat(last.json().propertyNames()).containsExactly("type", "timestamp", "data");
         assertThat(last.json().path("data").path("operation_key").asString()).isEqualTo("refund-1");
         assertThat(last.json().path("data").propertyNames())
-                .contains("scope", "payment_id", "amount_minor", "currency", "closed_at")
+                .contains("caller", "payment_id", "amount_minor", "currency", "closed_at")
                 .doesNotContain("next_action", "failure_code");
         assertThat(last.body()).doesNotContain("Ann", "ann@");
         assertThat(scene.standings()).containsExactly("refund.accepted delivered 1", "refund.cancelled delivered 1");

@@ -21,7 +21,7 @@ public sealed interface AcceptAnswer {
     /**
      * The key was already used for a different request. Nothing was stored.
      *
-     * @param storedHash the {@link RefundRequest#hash} of the stored request
+     * @param storedHash the {@link ValidRefundRequest#hash} of the stored request
      * @param givenHash the hash of this request
      */
     record Conflict(String storedHash, String givenHash) implements AcceptAnswer {

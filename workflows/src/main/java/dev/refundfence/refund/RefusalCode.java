@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** Why a request for a refund, or the registration of a payment, is refused. Only two refusals are {@linkplain #isStored stored}. */
 public enum RefusalCode implements Worded {
-    /** The scope or the operation key is malformed. */
+    /** The caller's name or the operation key is malformed. */
     IDEMPOTENCY_KEY_INVALID,
     /** A field of the request is malformed. */
     BODY_INVALID,
@@ -13,7 +13,7 @@ public enum RefusalCode implements Worded {
     SIGNATURE_MISSING,
     /** The signature does not match this request under any of the caller's secrets. */
     SIGNATURE_INVALID,
-    /** This scope has no such payment, or the provider shows no captured payment of this id. */
+    /** This caller has no such payment, or the provider shows no captured payment of this id. */
     PAYMENT_UNKNOWN,
     /** The payment's id belongs to a different payment, or the provider's payment is already registered. */
     PAYMENT_CONFLICT,

@@ -2,9 +2,9 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.client.Refund;
 import dev.refundfence.workflow.contract.AwaitWorkflow;
-import dev.refundfence.workflow.contract.OrderSigner;
+import dev.refundfence.workflow.contract.RequestSigner;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusActivity;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -18,17 +18,17 @@ public final class AwaitWorkflowImpl implements AwaitWorkflow {
     private static final long LONGEST_PAUSE = Duration.ofMinutes(5).toMillis();
 
     @Override
-    public @Nullable String await(@Nullable StatusOrder order) {
-        if (order == null) {
+    public @Nullable String await(@Nullable StatusRequest request) {
+        if (request == null) {
             return null;
         }
         StatusActivity rows = Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"));
         long start = Workflow.currentTimeMillis();
         while (true) {
-            String summary = rows.summary(order);
+            String summary = rows.summary(request);
             long waited = Workflow.currentTimeMillis() - start;
-            long left = Math.min(Math.max(0, order.waitMs()), LONGEST_WAIT) - waited;
-            String document = summary == null ? "" : OrderSigner.documentOf(summary);
+            long left = Math.min(Math.max(0, request.waitMs()), LONGEST_WAIT) - waited;
+            String document = summary == null ? "" : RequestSigner.documentOf(summary);
             if (document.isEmpty()
                     || left <= 0
                     || Refund.fromJson(document).state().isClosed()) {

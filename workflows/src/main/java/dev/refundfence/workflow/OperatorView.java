@@ -7,7 +7,7 @@ import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -42,8 +42,8 @@ final class OperatorView {
     private String decided = NOTHING_YET;
     private String next = "read the database";
 
-    OperatorView(RefundOrder order) {
-        title = OperatorText.oneLine(RefundStarts.summary(order));
+    OperatorView(RefundRequest request) {
+        title = OperatorText.oneLine(RefundStarts.summary(request));
     }
 
     RefundView current() {

@@ -1,7 +1,7 @@
 package dev.refundfence.workflow;
 
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentWorkflowImpl implements PaymentWorkflow {
 
     @Override
-    public RegisterResult register(@Nullable PaymentOrder order) {
-        if (order == null) {
+    public RegisterResult register(@Nullable PaymentRequest request) {
+        if (request == null) {
             return RegisterResult.refused(
                     RefusalCode.BODY_INVALID,
-                    "the order must be a JSON object with the fields and types of PaymentOrder");
+                    "the request must be a JSON object with the fields and types of PaymentRequest");
         }
-        ActivityOptions.Builder options = RefundSteps.options("register " + order.paymentId());
+        ActivityOptions.Builder options = RefundSteps.options("register " + request.paymentId());
         // Without an amount or with earlier refunds, the provider is asked, which may be slow. Other registrations keep
         // the short time-out, because a dead worker's activity is retried only after it.
-        if (order.capturedMinor() == null
-                || (order.earlierRefunds() != null && !order.earlierRefunds().isEmpty())) {
+        if (request.capturedMinor() == null
+                || (request.earlierRefunds() != null && !request.earlierRefunds().isEmpty())) {
             options.setStartToCloseTimeout(RefundSteps.INTAKE_TIMEOUT);
         }
-        return Workflow.newActivityStub(PaymentActivity.class, options.build()).register(order);
+        return Workflow.newActivityStub(PaymentActivity.class, options.build()).register(request);
     }
 }

@@ -13,8 +13,8 @@ import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundActivities;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
@@ -53,8 +53,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
 
     /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
     @WorkflowInit
-    public RefundWorkflowImpl(RefundOrder order) {
-        RefundOrder input = RunMessages.orUnreadable(order);
+    public RefundWorkflowImpl(RefundRequest request) {
+        RefundRequest input = RunMessages.orUnreadable(request);
         this.view = new OperatorView(input);
         this.requests = new RunMessages(input, view);
     }
@@ -124,7 +124,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     @Override
-    public RefundResult run(RefundOrder order) {
+    public RefundResult run(RefundRequest request) {
         // Any user of the namespace can cancel a workflow without a signature, so that must not stop the refund.
         cancelRequest.thenApply(reason -> {
             view.cancelRefused();
@@ -140,15 +140,15 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     }
 
     private RefundResult acceptAndProcess() {
-        RefundResult refused = requests.acceptOwnOrder();
+        RefundResult refused = requests.acceptOwnRequest();
         return refused == null
-                ? processUntilClosed(Objects.requireNonNull(RefundOrders.keyIfKeyOnly(requests.keyOnlyRequest())))
+                ? processUntilClosed(Objects.requireNonNull(RefundRequestValidator.keyIfKeyOnly(requests.keyOnlyRequest())))
                 : view.showRefusal(refused);
     }
 
     @Override
-    public AcceptResult accept(RefundOrder order) {
-        return ClientResults.toClient(requests.accept(RunMessages.orUnreadable(order)));
+    public AcceptResult accept(RefundRequest request) {
+        return ClientResults.toClient(requests.accept(RunMessages.orUnreadable(request)));
     }
 
     @Override

@@ -6,8 +6,8 @@ import static dev.refundfence.workflow.RefundSteps.localStep;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundResult;
 import io.temporal.workflow.CompletablePromise;
 import io.temporal.workflow.Workflow;
@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles a run's updates and signals (accept, cancel, wake), and tracks what they mean for its next claim. */
 final class RunMessages {
-    private static final RefundOrder UNREADABLE = RefundOrder.keyOnly("", "");
+    private static final RefundRequest UNREADABLE = RefundRequest.keyOnly("", "");
 
-    private final RefundOrder input;
+    private final RefundRequest input;
     private final OperatorView view;
     // The result of accepting the run's input. Null if that input is only the key of a stored refund.
     private final @Nullable CompletablePromise<AcceptAnswer> inputAnswer;
@@ -29,42 +29,42 @@ final class RunMessages {
     private boolean acceptedReported;
     private int acceptsInProgress;
 
-    RunMessages(RefundOrder input, OperatorView view) {
+    RunMessages(RefundRequest input, OperatorView view) {
         this.input = input;
         this.view = view;
-        this.inputAnswer = RefundOrders.keyIfKeyOnly(input) == null ? Workflow.newPromise() : null;
+        this.inputAnswer = RefundRequestValidator.keyIfKeyOnly(input) == null ? Workflow.newPromise() : null;
     }
 
     /**
      * Replaces null (missing or malformed input) by a request that is refused. Throwing would block the run for ever.
      */
-    static RefundOrder orUnreadable(@Nullable RefundOrder order) {
-        return Objects.requireNonNullElse(order, UNREADABLE);
+    static RefundRequest orUnreadable(@Nullable RefundRequest request) {
+        return Objects.requireNonNullElse(request, UNREADABLE);
     }
 
     /** A request that has only the key of this run's refund. */
-    RefundOrder keyOnlyRequest() {
-        return RefundOrder.keyOnly(input.scope(), input.operationKey());
+    RefundRequest keyOnlyRequest() {
+        return RefundRequest.keyOnly(input.caller(), input.operationKey());
     }
 
     /** Accepts the request that started the run, if any. Returns the run's result if it has no refund; else null. */
     @Nullable
-    RefundResult acceptOwnOrder() {
+    RefundResult acceptOwnRequest() {
         if (inputAnswer == null) {
             return null;
         }
         inputAnswer.complete(store(input));
         // Go on even if the input was refused, when an update or an HTTP request has stored another request under this
         // key meanwhile.
-        return isUnchangedSinceClaim() || RefundOrders.keyIfKeyOnly(keyOnlyRequest()) == null ? ClientResults.resultWithoutProcessing(inputAnswer.get()) : null;
+        return isUnchangedSinceClaim() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null ? ClientResults.resultWithoutProcessing(inputAnswer.get()) : null;
     }
 
-    AcceptAnswer accept(RefundOrder order) {
+    AcceptAnswer accept(RefundRequest request) {
         // Share the input's acceptance only while it is running. Later, ask the database again: a failover may have
         // lost the row.
-        AcceptAnswer answer = inputAnswer != null && !inputAnswer.isCompleted() && order.equals(input)
+        AcceptAnswer answer = inputAnswer != null && !inputAnswer.isCompleted() && request.equals(input)
                 ? shareAnswer(inputAnswer.get())
-                : store(order);
+                : store(request);
         callerWaits |= ClientResults.callMayFollow(answer);
         return answer;
     }
@@ -77,16 +77,16 @@ final class RunMessages {
         return answer;
     }
 
-    private AcceptAnswer store(RefundOrder order) {
-        if (order.equals(UNREADABLE)) {
+    private AcceptAnswer store(RefundRequest request) {
+        if (request.equals(UNREADABLE)) {
             return new AcceptAnswer.Refused(
                     RefusalCode.BODY_INVALID,
-                    "the order must be a JSON object with the fields and types of RefundOrder");
+                    "the request must be a JSON object with the fields and types of RefundRequest");
         }
         acceptsInProgress++;
         try {
             AcceptAnswer answer =
-                    acceptStep("accept " + RefundOrders.describe(order)).accept(order);
+                    acceptStep("accept " + RefundRequestValidator.describe(request)).accept(request);
             woken |= ClientResults.isStored(answer);
             view.showAccepted(answer);
             return answer;
@@ -98,7 +98,7 @@ final class RunMessages {
     CancelAnswer cancel(@Nullable String signature) {
         // Wait for running acceptances. A cancel that overtook one would find no row, and the refund would be sent.
         Workflow.await(() -> acceptsInProgress == 0 && (inputAnswer == null || inputAnswer.isCompleted()));
-        CancelAnswer answer = localStep("cancel " + RefundOrders.describe(keyOnlyRequest())).cancel(keyOnlyRequest().signed(signature));
+        CancelAnswer answer = localStep("cancel " + RefundRequestValidator.describe(keyOnlyRequest())).cancel(keyOnlyRequest().signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {
             view.update(done.status(), "claim");
             woken = true;

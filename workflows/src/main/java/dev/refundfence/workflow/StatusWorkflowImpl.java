@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 public final class StatusWorkflowImpl implements StatusWorkflow {
 
     @Override
-    public @Nullable String status(@Nullable StatusOrder order) {
-        return order == null
+    public @Nullable String status(@Nullable StatusRequest request) {
+        return request == null
                 ? null
                 : Workflow.newLocalActivityStub(StatusActivity.class, RefundSteps.stepOptions("status"))
-                        .status(order);
+                        .status(request);
     }
 }

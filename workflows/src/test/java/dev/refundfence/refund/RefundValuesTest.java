@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What makes two requests the same, and the values that are stored with a refund. */
 class RefundValuesTest {
 
-    private static RefundRequest request(String paymentId, long minor, String currency, RefundRequest.Extras extras) {
-        RefundKey key = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
-        return new RefundRequest(key, paymentId, new Money(minor, currency), extras);
+    private static ValidRefundRequest request(String paymentId, long minor, String currency, ValidRefundRequest.Extras extras) {
+        RefundKey key = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
+        return new ValidRefundRequest(key, paymentId, new Money(minor, currency), extras);
     }
 
     private static String hash(String paymentId, long minor, String currency) {
-        return request(paymentId, minor, currency, RefundRequest.Extras.NONE).hash();
+        return request(paymentId, minor, currency, ValidRefundRequest.Extras.NONE).hash();
     }
 
     // Computed by Python: sha256 of payment, NUL, amount, NUL, currency.
@@ -42,7 +42,7 @@ class RefundValuesTest {
 
     @Test
     void reason_and_metadata_are_no_part_of_the_meaning() {
-        var extras = new RefundRequest.Extras("broken", Map.of("ticket", "7"), true);
+        var extras = new ValidRefundRequest.Extras("broken", Map.of("ticket", "7"), true);
 
         assertThat(request("pay-1001", 1500, "TWD", extras).hash()).isEqualTo(hash("pay-1001", 1500, "TWD"));
     }

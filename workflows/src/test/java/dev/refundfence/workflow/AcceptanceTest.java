@@ -15,7 +15,7 @@ import dev.refundfence.client.Refund.State;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -121,12 +121,12 @@ class AcceptanceTest {
     }
 
     @Test
-    void a_run_whose_own_order_was_refused_carries_out_the_one_that_was_stored_meanwhile() {
+    void a_run_whose_own_request_was_refused_carries_out_the_one_that_was_stored_meanwhile() {
         script.on("accept", databaseDown(Duration.ofSeconds(1)));
-        Function<RefundOrder, AcceptAnswer> judge =
-                order -> order.equals(fixture.order) ? accepted() : refused(RefusalCode.AMOUNT_INVALID);
+        Function<RefundRequest, AcceptAnswer> judge =
+                request -> request.equals(fixture.request) ? accepted() : refused(RefusalCode.AMOUNT_INVALID);
         script.on("accept", judge, judge);
-        fixture.start(fixture.order(0));
+        fixture.start(fixture.refundRequest(0));
         script.awaitStep("accept");
 
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
@@ -139,7 +139,7 @@ class AcceptanceTest {
                 .block("claim");
         fixture.request();
         var last = fixture.newest()
-                .startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order(999));
+                .startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.refundRequest(999));
         script.release("claim");
 
         assertThat(last.getResult().answer()).isEqualTo("conflict");
@@ -156,9 +156,9 @@ class AcceptanceTest {
     @Test
     void only_the_first_update_of_one_acceptance_gets_accepted() {
         script.on("accept", databaseDown(Duration.ofSeconds(3)));
-        WorkflowStub run = fixture.start(fixture.order);
-        var first = run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order);
-        var second = run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order);
+        WorkflowStub run = fixture.start(fixture.request);
+        var first = run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.request);
+        var second = run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.request);
 
         assertThat(List.of(first.getResult().answer(), second.getResult().answer()))
                 .containsExactlyInAnyOrder("accepted", "already_accepted");

@@ -14,7 +14,7 @@ import dev.refundfence.client.Cancellation;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
@@ -50,7 +50,7 @@ class CancelTest {
         assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
         assertThat(fixture.result()).isEqualTo(new RefundResult("cancelled", null, null));
         assertThat(script.asked("cancel"))
-                .containsExactly(RefundOrder.keyOnly("shop", fixture.key)
+                .containsExactly(RefundRequest.keyOnly("shop", fixture.key)
                         .signed(ScriptedWorkers.SIGNER.signCancel(fixture.parsed().key())));
     }
 
@@ -75,10 +75,10 @@ class CancelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_cancel_does_not_overtake_an_acceptance(boolean ofTheRunsOwnOrder) {
+    void a_cancel_does_not_overtake_an_acceptance(boolean ofTheRunsOwnRequest) {
         script.on("accept", databaseDown(DAY)).on("claim", databaseDown(DAY));
-        WorkflowStub run = fixture.start(ofTheRunsOwnOrder ? fixture.order : RefundOrder.keyOnly("shop", fixture.key));
-        run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.order);
+        WorkflowStub run = fixture.start(ofTheRunsOwnRequest ? fixture.request : RefundRequest.keyOnly("shop", fixture.key));
+        run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.request);
 
         run.startUpdate("cancel", WorkflowUpdateStage.ACCEPTED, CancelResult.class, "signature");
 
@@ -114,7 +114,7 @@ class CancelTest {
     @Test
     void temporals_cancel_is_refused_and_no_run_ends_as_cancelled() {
         script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)), databaseDown(Duration.ofMillis(600)));
-        String first = fixture.start(fixture.order).getExecution().getRunId();
+        String first = fixture.start(fixture.request).getExecution().getRunId();
         fixture.awaitIdle();
 
         fixture.newest().cancel();

@@ -64,14 +64,14 @@ class ContinueAsNewTest {
         fixture.wakeWhenIdle();
 
         assertThat(fixture.result().state()).isEqualTo("succeeded");
-        assertThat(script.asked("accept")).containsOnlyOnce(fixture.order);
+        assertThat(script.asked("accept")).containsOnlyOnce(fixture.request);
         assertThat(script.steps()).containsOnlyOnce("send");
         assertThat(newestStart().getMemo().getFieldsMap()).containsKeys("refund", "now");
     }
 
     /** The run learns at its next workflow task that its history is long. */
     private void startAndFillWithRefusedUpdates() {
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
         fixture.awaitIdle();
         OVER_4_MIB.forEach(malformed -> fixture.newest().update("accept", AcceptResult.class, malformed));
     }

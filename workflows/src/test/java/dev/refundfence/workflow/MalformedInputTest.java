@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.client.RefundClient;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
@@ -33,32 +33,32 @@ class MalformedInputTest {
     @AutoClose
     private final WorkflowFixture fixture = WorkflowFixture.real(script);
 
-    static Stream<Object> orders() {
+    static Stream<Object> refundRequests() {
         return Stream.of(
                 null,
                 "text",
                 List.of(1),
                 Map.of(),
                 Map.of("amountMinor", "all of it"),
-                Map.of("scope", "shop", "operationKey", "k", "paymentId", "p", "amountMinor", 12.5, "currency", "EUR"),
-                RefundOrder.keyOnly("Shop", "a/b"),
-                RefundOrder.of("shop", "k", null, Long.MIN_VALUE, "XXX"),
-                RefundOrder.of("shop", "k", "\u20ac\n".repeat(5_000), 1, "?"));
+                Map.of("caller", "shop", "operationKey", "k", "paymentId", "p", "amountMinor", 12.5, "currency", "EUR"),
+                RefundRequest.keyOnly("Shop", "a/b"),
+                RefundRequest.of("shop", "k", null, Long.MIN_VALUE, "XXX"),
+                RefundRequest.of("shop", "k", "\u20ac\n".repeat(5_000), 1, "?"));
     }
 
     @ParameterizedTest(name = "{index}")
-    @MethodSource("orders")
-    void a_run_that_is_started_with_it_ends_as_refused(Object order) {
-        assertThat(fixture.start(order).getResult(RefundResult.class).state()).isEqualTo("refused");
+    @MethodSource("refundRequests")
+    void a_run_that_is_started_with_it_ends_as_refused(Object request) {
+        assertThat(fixture.start(request).getResult(RefundResult.class).state()).isEqualTo("refused");
     }
 
     @Test
     void a_run_that_is_sent_it_refuses_it_and_goes_on() {
         script.stored(inReview());
-        WorkflowStub run = fixture.start(fixture.order);
+        WorkflowStub run = fixture.start(fixture.request);
 
-        orders().forEach(order -> assertThat(
-                        run.update("accept", AcceptResult.class, order).answer())
+        refundRequests().forEach(request -> assertThat(
+                        run.update("accept", AcceptResult.class, request).answer())
                 .isEqualTo("refused"));
         assertThat(run.update("accept", AcceptResult.class).answer()).isEqualTo("refused");
         assertThatThrownBy(() -> run.update("cancel", CancelResult.class, Map.of()))

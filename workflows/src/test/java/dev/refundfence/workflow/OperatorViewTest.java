@@ -35,7 +35,7 @@ class OperatorViewTest {
         assertThat(found.get(RefundSearchAttributes.REVIEW_REASON)).isEqualTo("outcome_unknown");
         assertThat(found.get(RefundSearchAttributes.PROVIDER)).isEqualTo("ledger");
         assertThat(found.get(RefundSearchAttributes.ATTEMPT)).isEqualTo(1);
-        assertThat(found.get(RefundSearchAttributes.SCOPE)).isEqualTo("shop");
+        assertThat(found.get(RefundSearchAttributes.CALLER)).isEqualTo("shop");
         assertThat(found.get(RefundSearchAttributes.PAYMENT_ID)).isEqualTo("pay-1001");
         assertThat(found.get(RefundSearchAttributes.AMOUNT_MINOR)).isEqualTo(1250);
     }
@@ -54,7 +54,7 @@ class OperatorViewTest {
     @Test
     void the_memo_says_what_the_refund_waits_for() {
         script.on("claim", unclaimed(Result.HELD, held()), queued(), unclaimed(Result.NOT_DUE, waiting(DAY)));
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
         fixture.awaitIdle();
         assertThat(fixture.memo("now")).endsWith("next: send, when it is no longer held");
 
@@ -75,7 +75,7 @@ class OperatorViewTest {
 
     private WorkflowStub runInReview() {
         script.on("send", report(Verdict.MANUAL_REVIEW));
-        WorkflowStub run = fixture.start(fixture.order);
+        WorkflowStub run = fixture.start(fixture.request);
         fixture.awaitIdle();
         return run;
     }

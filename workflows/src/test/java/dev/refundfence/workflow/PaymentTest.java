@@ -11,7 +11,7 @@ import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.activity.Activity;
@@ -69,9 +69,9 @@ class PaymentTest {
     void a_step_that_asks_the_provider_outlasts_the_providers_own_time_outs() {
         var unpriced = new NewPayment("stripe", fixture.key);
         List<Duration> limits = new CopyOnWriteArrayList<>();
-        Function<Object, Object> recordLimit = order -> {
+        Function<Object, Object> recordLimit = request -> {
             limits.add(Activity.getExecutionContext().getInfo().getStartToCloseTimeout());
-            return order instanceof PaymentOrder
+            return request instanceof PaymentRequest
                     ? RegisterResult.of(RegisterResult.REGISTERED)
                     : new AcceptAnswer.Refused(RefusalCode.PROVIDER_UNAVAILABLE, "no answer");
         };

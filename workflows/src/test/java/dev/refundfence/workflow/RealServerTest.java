@@ -4,9 +4,9 @@ import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowOptions;
@@ -43,7 +43,7 @@ class RealServerTest {
     void a_payment_is_registered() throws IOException {
         script.on("register", RegisterResult.of(RegisterResult.REGISTERED));
         WorkflowStub run =
-                start("PaymentWorkflow", new PaymentOrder("shop", "pay-1001", "ledger", null, "debit-1", 5000, "EUR"));
+                start("PaymentWorkflow", new PaymentRequest("shop", "pay-1001", "ledger", null, "debit-1", 5000, "EUR"));
 
         assertThat(run.getResult(RegisterResult.class).answer()).isEqualTo(RegisterResult.REGISTERED);
         Histories.recordIfAsked("payment.json", history(run));
@@ -70,20 +70,20 @@ class RealServerTest {
         Histories.recordIfAsked("await.json", history(run));
     }
 
-    private StatusOrder question(long waitMs) {
-        var unsigned = new StatusOrder("shop", fixture.key, "nonce", waitMs, null);
-        return new StatusOrder("shop", fixture.key, "nonce", waitMs, ScriptedWorkers.SIGNER.signStatus(unsigned));
+    private StatusRequest question(long waitMs) {
+        var unsigned = new StatusRequest("shop", fixture.key, "nonce", waitMs, null);
+        return new StatusRequest("shop", fixture.key, "nonce", waitMs, ScriptedWorkers.SIGNER.signStatus(unsigned));
     }
 
     /** The third part of the id lets the workers find this test's script. */
-    private WorkflowStub start(String type, Object order) {
+    private WorkflowStub start(String type, Object request) {
         WorkflowStub run = fixture.client.newUntypedWorkflowStub(
                 type,
                 WorkflowOptions.newBuilder()
                         .setTaskQueue(TaskQueues.REFUNDS)
                         .setWorkflowId(type + "/shop/" + fixture.key)
                         .build());
-        run.start(order);
+        run.start(request);
         return run;
     }
 

@@ -60,7 +60,7 @@ class RefundWorkflowTest {
         script.on("send", report(Verdict.RESCHEDULE))
                 .on("reconcile", report(Verdict.RESCHEDULE))
                 .on("reschedule", applied(waiting(DAY)), applied(waiting(DAY)));
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
 
         fixture.wakeWhenIdle();
         fixture.wakeWhenIdle();
@@ -88,7 +88,7 @@ class RefundWorkflowTest {
     @EnumSource(names = {"SPENT", "BUSY", "NOT_DUE", "PAUSED", "QUEUED"})
     void a_refused_claim_is_repeated_only_after_a_wake_up_and_with_a_new_id(Result why) {
         script.on("claim", unclaimed(why, waiting(why == Result.NOT_DUE ? DAY : Duration.ZERO)));
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
         fixture.awaitIdle();
         assertThat(script.steps()).containsExactly("accept", "claim");
 
@@ -109,7 +109,7 @@ class RefundWorkflowTest {
     @Test
     void a_refund_that_was_closed_while_it_was_queued_causes_no_call() {
         script.on("claim", queued(), unclaimed(Result.CLOSED, succeeded(4)));
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
 
         fixture.wakeWhenIdle();
 
@@ -130,7 +130,7 @@ class RefundWorkflowTest {
     @Test
     void a_call_that_breaks_off_is_never_retried() {
         script.on("send", new IllegalStateException("a defect of the adapter"));
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
 
         fixture.wakeWhenIdle();
 
@@ -142,7 +142,7 @@ class RefundWorkflowTest {
     void a_step_that_hangs_is_given_up(String step, String next) {
         Script hangs = new Script();
         try (WorkflowFixture hanging = WorkflowFixture.hanging(hangs, step)) {
-            hanging.start(hanging.order);
+            hanging.start(hanging.request);
             if (next.equals("reschedule")) {
                 hanging.wakeWhenIdle();
             }
@@ -178,7 +178,7 @@ class RefundWorkflowTest {
     @Test
     void a_review_stays_open_until_it_is_woken_and_resolved() {
         script.on("send", report(Verdict.MANUAL_REVIEW));
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
         fixture.awaitIdle();
         assertThat(script.steps()).endsWith("manualReview");
 
@@ -196,7 +196,7 @@ class RefundWorkflowTest {
     void a_refund_that_operators_close_ends_its_run_at_the_next_wake_up(Result why) {
         RefundStatus row = why == Result.HELD ? held() : inReview();
         script.on("claim", unclaimed(why, row), unclaimed(Result.CLOSED, cancelled()));
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
 
         fixture.wakeWhenIdle();
 
@@ -212,7 +212,7 @@ class RefundWorkflowTest {
     }
 
     private void succeedsAfter(String... steps) {
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
         hasSucceededAfter(steps);
     }
 

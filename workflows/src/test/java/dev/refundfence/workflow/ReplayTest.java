@@ -3,7 +3,7 @@ package dev.refundfence.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
@@ -100,13 +100,13 @@ class ReplayTest {
     public static final class WaitsFirst implements RefundWorkflow {
 
         @Override
-        public RefundResult run(RefundOrder order) {
+        public RefundResult run(RefundRequest request) {
             Workflow.sleep(Duration.ofSeconds(1));
             return new RefundResult("succeeded", null, null);
         }
 
         @Override
-        public AcceptResult accept(RefundOrder order) {
+        public AcceptResult accept(RefundRequest request) {
             return new AcceptResult(AcceptResult.ACCEPTED, null, null, null);
         }
 

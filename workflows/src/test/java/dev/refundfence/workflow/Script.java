@@ -23,9 +23,9 @@ import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -123,9 +123,9 @@ final class Script {
 
     private Object usual(String step, Object request) {
         return switch (step) {
-            case "accept" -> accept((RefundOrder) request);
-            case "status" -> status((StatusOrder) request);
-            case "summary" -> summary((StatusOrder) request);
+            case "accept" -> accept((RefundRequest) request);
+            case "status" -> status((StatusRequest) request);
+            case "summary" -> summary((StatusRequest) request);
             case "cancel" -> cancel();
             case "claim" -> claim((UUID) request);
             case "send", "reconcile" -> report(Verdict.COMPLETE);
@@ -137,27 +137,27 @@ final class Script {
         };
     }
 
-    private AcceptAnswer accept(RefundOrder order) {
-        if (RefundOrders.parse(order) instanceof RefundOrders.Refused malformed) {
+    private AcceptAnswer accept(RefundRequest request) {
+        if (RefundRequestValidator.parse(request) instanceof RefundRequestValidator.Refused malformed) {
             return refused(malformed.code());
         }
         return row == null ? accepted() : alreadyAccepted(row);
     }
 
-    private String status(StatusOrder order) {
-        return ScriptedWorkers.SIGNER.encrypt(document(order), order.signature());
+    private String status(StatusRequest request) {
+        return ScriptedWorkers.SIGNER.encrypt(document(request), request.signature());
     }
 
-    private String summary(StatusOrder order) {
-        return ScriptedWorkers.SIGNER.signAnswer(document(order), order.signature());
+    private String summary(StatusRequest request) {
+        return ScriptedWorkers.SIGNER.signAnswer(document(request), request.signature());
     }
 
-    private String document(StatusOrder order) {
+    private String document(StatusRequest request) {
         return row == null
                 ? ""
                 : """
                 {"operation_key":"%s","payment_id":"pay-1001","amount_minor":1250,"moved_minor":1250,"currency":"EUR","state":"%s"}\
-                """.formatted(order.operationKey(), row.state().word());
+                """.formatted(request.operationKey(), row.state().word());
     }
 
     private CancelAnswer cancel() {

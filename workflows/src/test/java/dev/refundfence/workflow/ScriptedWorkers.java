@@ -2,12 +2,12 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.workflow.contract.OrderSigner;
-import dev.refundfence.workflow.contract.PaymentOrder;
+import dev.refundfence.workflow.contract.RequestSigner;
+import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.RefundDataConverter;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
@@ -27,7 +27,7 @@ final class ScriptedWorkers {
     static final List<Class<?>> WORKFLOWS = List.of(
             RefundWorkflowImpl.class, PaymentWorkflowImpl.class, StatusWorkflowImpl.class, AwaitWorkflowImpl.class);
     static final String SECRET = "s".repeat(32);
-    static final OrderSigner SIGNER = new OrderSigner(SECRET);
+    static final RequestSigner SIGNER = new RequestSigner(SECRET);
     static final WorkflowClientOptions CLIENT = WorkflowClientOptions.newBuilder()
             .setIdentity("recorder")
             .setDataConverter(RefundDataConverter.create())
@@ -47,8 +47,8 @@ final class ScriptedWorkers {
         ActivityExecutionContext context = Activity.getExecutionContext();
         String step = context.getInfo().getActivityType();
         return switch (step) {
-            case "accept" -> script().answer(step, arguments.get(0, RefundOrder.class));
-            case "status", "summary" -> script().answer(step, arguments.get(0, StatusOrder.class));
+            case "accept" -> script().answer(step, arguments.get(0, RefundRequest.class));
+            case "status", "summary" -> script().answer(step, arguments.get(0, StatusRequest.class));
             case "replaceRun" -> {
                 RefundStarts.replaceCancelled(
                         context.getWorkflowClient(),
@@ -56,8 +56,8 @@ final class ScriptedWorkers {
                         context.getInfo().getWorkflowRunId());
                 yield null;
             }
-            case "cancel" -> script().answer(step, arguments.get(0, RefundOrder.class));
-            case "register" -> script().answer(step, arguments.get(0, PaymentOrder.class));
+            case "cancel" -> script().answer(step, arguments.get(0, RefundRequest.class));
+            case "register" -> script().answer(step, arguments.get(0, PaymentRequest.class));
             case "claim" -> script().answer(step, arguments.get(1, UUID.class));
             case "send", "reconcile" ->
                 script().answer(step, List.of(arguments.get(0, Fence.class), arguments.get(1, Permits.class)));

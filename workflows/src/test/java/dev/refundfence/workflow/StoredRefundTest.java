@@ -85,7 +85,7 @@ class StoredRefundTest {
     }
 
     @Test
-    void a_run_that_was_started_by_name_shows_what_was_ordered_once_it_knows() {
+    void a_run_that_was_started_by_name_shows_what_was_requested_once_it_knows() {
         script.stored(inReview()).on("cancel", new CancelAnswer.AlreadyBegun(inReview()));
         fixture.cancel();
         fixture.awaitIdle();
@@ -112,9 +112,9 @@ class StoredRefundTest {
     }
 
     @Test
-    void a_run_of_a_conflicting_order_says_nothing_of_the_stored_refund() throws Exception {
+    void a_run_of_a_conflicting_request_says_nothing_of_the_stored_refund() throws Exception {
         script.stored(due()).on("accept", conflict()).block("accept");
-        WorkflowStub run = fixture.start(fixture.order(999));
+        WorkflowStub run = fixture.start(fixture.refundRequest(999));
         var caller = BackgroundCall.start(fixture::await).isIn("awaitEnd").isIn("longPollHistory");
         script.release("accept");
 

@@ -96,9 +96,9 @@ class WakeUpTest {
     }
 
     @Test
-    void an_eager_start_that_meets_the_run_of_a_refused_order_has_it_carry_the_refund_out() {
+    void an_eager_start_that_meets_the_run_of_a_refused_request_has_it_carry_the_refund_out() {
         script.on("accept", refused(RefusalCode.AMOUNT_INVALID), conflict()).block("accept");
-        fixture.start(fixture.order(0));
+        fixture.start(fixture.refundRequest(0));
         script.awaitStep("accept");
 
         script.stored(due());
@@ -109,7 +109,7 @@ class WakeUpTest {
     }
 
     @Test
-    void an_order_that_is_stored_while_the_run_finds_no_refund_is_carried_out() {
+    void a_request_that_is_stored_while_the_run_finds_no_refund_is_carried_out() {
         script.on("cancel", new CancelAnswer.InProgress(Duration.ZERO)).block("claim");
         fixture.cancel();
         script.awaitStep("claim");

@@ -11,10 +11,10 @@ import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.workflow.contract.RefundOrder;
-import dev.refundfence.workflow.contract.RefundOrders;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -57,7 +57,7 @@ final class WorkflowFixture implements AutoCloseable {
     final RefundClient refunds;
 
     final String key;
-    final RefundOrder order;
+    final RefundRequest request;
     private final WorkerFactory workers;
     private final Script script;
     private int waitsEnded;
@@ -73,7 +73,7 @@ final class WorkflowFixture implements AutoCloseable {
                         .setIdentity("shop")
                         .build()));
         key = UUID.randomUUID() + "-" + name;
-        order = order(1250);
+        request = refundRequest(1250);
         ScriptedWorkers.SCRIPTS.put(key, script);
     }
 
@@ -115,17 +115,17 @@ final class WorkflowFixture implements AutoCloseable {
     }
 
     /** As the client sends it. */
-    RefundOrder order(long amountMinor) {
-        RefundOrder order = RefundOrders.toWireForm(parsed(amountMinor));
-        return order.signed(ScriptedWorkers.SIGNER.signRefund(order));
+    RefundRequest refundRequest(long amountMinor) {
+        RefundRequest request = RefundRequestValidator.toWireForm(parsed(amountMinor));
+        return request.signed(ScriptedWorkers.SIGNER.signRefund(request));
     }
 
-    RefundRequest parsed() {
+    ValidRefundRequest parsed() {
         return parsed(1250);
     }
 
-    private RefundRequest parsed(long amountMinor) {
-        return ((RefundOrders.Parsed) RefundOrders.parse(RefundOrder.of("shop", key, "pay-1001", amountMinor, "EUR")))
+    private ValidRefundRequest parsed(long amountMinor) {
+        return ((RefundRequestValidator.Parsed) RefundRequestValidator.parse(RefundRequest.of("shop", key, "pay-1001", amountMinor, "EUR")))
                 .request();
     }
 
@@ -145,9 +145,9 @@ final class WorkflowFixture implements AutoCloseable {
         RefundStarts.wake(client, parsed());
     }
 
-    /** Starts a run with the order, and waits for its end. */
+    /** Starts a run with the request, and waits for its end. */
     RefundResult run() {
-        return start(order).getResult(RefundResult.class);
+        return start(request).getResult(RefundResult.class);
     }
 
     WorkflowStub newest() {

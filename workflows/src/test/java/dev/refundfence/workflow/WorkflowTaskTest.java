@@ -109,7 +109,7 @@ class WorkflowTaskTest {
     void every_step_has_a_summary() {
         WorkflowFixture.needsRealServer();
         script.on("send", report(Verdict.RESCHEDULE));
-        fixture.start(fixture.order);
+        fixture.start(fixture.request);
         fixture.awaitIdle();
 
         assertThat(fixture.events(HistoryEvent::hasUserMetadata))

@@ -1,6 +1,6 @@
 package dev.refundfence.store.batch;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import java.time.Instant;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One uploaded file of refunds, as it is now. Times are the database's, in UTC. Immutable.
  *
- * @param scope the caller whose refunds these are
+ * @param caller the caller whose refunds these are
  * @param name the file's name; untrusted text
  * @param uploadedBy the operator who uploaded it; null if its caller did
  * @param header the cells of the file's first row
@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  *     checked
  * @param digest a hash of the file and its sums, which the request to start must quote; null until the batch is checked
  * @param approvedBy null until the approval, and if its caller has started it
- * @param changedBy who made the last change of state: an operator, {@code caller SCOPE}, or the application
+ * @param changedBy who made the last change of state: an operator, {@code caller NAME}, or the application
  * @param endedAt null while a line is open. A cancelled batch ends when the refunds that were already sent have ended
  */
 public record Batch(
         long id,
-        Scope scope,
+        Caller caller,
         String name,
         @Nullable String uploadedBy,
         List<String> header,
@@ -89,7 +89,7 @@ public record Batch(
     static Batch of(BatchesRecord row) {
         return new Batch(
                 row.getId(),
-                new Scope(row.getScope()),
+                new Caller(row.getCaller()),
                 row.getName(),
                 row.getUploadedBy(),
                 List.of(BatchRows.parse(row.getHeader(), String[].class)),

@@ -3,9 +3,9 @@ package dev.refundfence.store.batch;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.schema.tables.records.BatchesRecord;
@@ -46,13 +46,13 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 lines.stream().filter(line -> line.verdict().isPayable()).toList();
         Map<String, RegisterAnswer.Refused> unregistered = new PaymentIntake(transactions)
                 .registerAll(
-                        batch.getScope(),
+                        batch.getCaller(),
                         payable.stream()
                                 .filter(line -> line.checked().getCapturedMinor() != null)
-                                .map(line -> CheckedLine.payment(batch.getScope(), line.checked()))
+                                .map(line -> CheckedLine.payment(batch.getCaller(), line.checked()))
                                 .toList());
         if (batch.getUploadedBy() == null) {
-            recordRefusedRequests(batch.getScope(), lines);
+            recordRefusedRequests(batch.getCaller(), lines);
         }
         List<RefundIntake.BatchRequest> requests =
                 payable.stream().map(line -> request(batch, line)).toList();
@@ -113,24 +113,24 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
      * may now pay that customer in another way while the caller asks again. A line also counts as refused if its key
      * belongs to an unpaid refund that an operator has requested.
      */
-    private void recordRefusedRequests(String scope, List<CheckedLine> lines) {
+    private void recordRefusedRequests(String caller, List<CheckedLine> lines) {
         List<String> knownKeys = lines.stream()
                 .filter(line -> line.verdict() == LineVerdict.KNOWN)
                 .flatMap(line -> Stream.ofNullable(line.key()))
                 .toList();
-        Stream<String> ofOperators = transactions.read(sql -> Jobs.findAll(sql, scope, knownKeys)).values().stream()
+        Stream<String> ofOperators = transactions.read(sql -> Jobs.findAll(sql, caller, knownKeys)).values().stream()
                 .filter(RefundIntake::isUnpaidOperatorRequest)
                 .map(RefundJobsRecord::getPaymentId);
         Stream<String> refused = lines.stream()
                 .filter(line -> line.verdict() == LineVerdict.REFUSED)
                 .flatMap(line -> Stream.ofNullable(line.checked().getPaymentId()));
-        Stream.concat(ofOperators, refused).distinct().forEach(paymentId -> intake.noteRefusal(scope, paymentId));
+        Stream.concat(ofOperators, refused).distinct().forEach(paymentId -> intake.noteRefusal(caller, paymentId));
     }
 
     private static RefundIntake.BatchTerms terms(BatchesRecord row, boolean mayHaveRun) {
         return new RefundIntake.BatchTerms(
                 row.getId(),
-                row.getScope(),
+                row.getCaller(),
                 row.getCreatedAt(),
                 row.getUploadedBy(),
                 row.getApprovedBy() != null,
@@ -141,11 +141,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     private static RefundIntake.BatchRequest request(BatchesRecord batch, CheckedLine line) {
         BatchLine.Request asked = BatchRows.parse(line.uploaded().getRequest(), BatchLine.Request.class);
         BatchVerdictsRecord checked = line.checked();
-        var request = new RefundRequest(
-                new RefundKey(new Scope(batch.getScope()), asked.key()),
+        var request = new ValidRefundRequest(
+                new RefundKey(new Caller(batch.getCaller()), asked.key()),
                 checked.getPaymentId(),
                 line.amount(),
-                new RefundRequest.Extras(asked.reason(), asked.metadata(), true),
+                new ValidRefundRequest.Extras(asked.reason(), asked.metadata(), true),
                 asked.payment());
         return new RefundIntake.BatchRequest(request, CheckedLine.providerPayment(checked), checked.getNewestChecked());
     }

@@ -5,10 +5,10 @@ import static dev.refundfence.schema.Tables.BATCH_LINES;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
@@ -57,7 +57,7 @@ final class BatchCheck {
     private final RefundIntake intake;
     private final ProviderAccess providers;
     private final BatchesRecord batch;
-    private final Scope scope;
+    private final Caller caller;
     private final CheckedPayments payments;
     private final Map<List<String>, BatchReports.Total> totals = new LinkedHashMap<>();
     private Map<String, List<Integer>> firstLinesByKey = Map.of();
@@ -69,8 +69,8 @@ final class BatchCheck {
         this.intake = intake;
         this.providers = providers;
         this.batch = batch;
-        this.scope = new Scope(batch.getScope());
-        this.payments = new CheckedPayments(transactions, batch.getId(), batch.getScope());
+        this.caller = new Caller(batch.getCaller());
+        this.payments = new CheckedPayments(transactions, batch.getId(), batch.getCaller());
         this.needsApproval = batch.getNeedsApproval();
         BatchRows.totals(batch)
                 .forEach(total ->
@@ -132,7 +132,7 @@ final class BatchCheck {
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.OPERATION_KEY.in(keys))
                 .groupBy(BATCH_LINES.BATCH_ID, BATCH_LINES.OPERATION_KEY, BATCH_LINES.FINGERPRINT)
                 .fetchGroups(BATCH_LINES.OPERATION_KEY, first);
-        refundsByKey = Jobs.findAll(sql, batch.getScope(), keys);
+        refundsByKey = Jobs.findAll(sql, batch.getCaller(), keys);
         return lines;
     }
 
@@ -183,7 +183,7 @@ final class BatchCheck {
     }
 
     private void checkRefund(BatchLine.Request line, @Nullable Entry payment, BatchVerdictsRecord verdict) {
-        var key = new RefundKey(scope, line.key());
+        var key = new RefundKey(caller, line.key());
         if (payment == null) {
             CheckedLine.refuse(
                     verdict,
@@ -208,7 +208,7 @@ final class BatchCheck {
         }
         verdict.setAmountMinor(amountMinor);
         var amount = new Money(amountMinor, verdict.getCurrency());
-        var request = new RefundRequest(key, row.getPaymentId(), amount, RefundRequest.Extras.NONE);
+        var request = new ValidRefundRequest(key, row.getPaymentId(), amount, ValidRefundRequest.Extras.NONE);
         if (stored == null) {
             checkNewRefund(request, payment, verdict);
         } else if (stored.getRequestHash().equals(request.hash())) {
@@ -238,7 +238,7 @@ final class BatchCheck {
         return left;
     }
 
-    private void checkNewRefund(RefundRequest request, Entry payment, BatchVerdictsRecord verdict) {
+    private void checkNewRefund(ValidRefundRequest request, Entry payment, BatchVerdictsRecord verdict) {
         AcceptAnswer.Refused refused = intake.checkLine(request, payment.row, payment.earlierLinesMinor);
         if (refused != null) {
             CheckedLine.refuse(verdict, refused.code().word(), refused.message());
@@ -282,7 +282,7 @@ final class BatchCheck {
             row.setNeedsApproval(needsApproval);
             if (isComplete) {
                 row.setDigest(Sha256.hex(BatchRows.json(List.of(
-                        row.getScope(),
+                        row.getCaller(),
                         row.getSha256(),
                         sums,
                         BatchReports.verdicts(sql, row.getId()),

@@ -1,7 +1,7 @@
 package dev.refundfence.store.batch;
 
 import dev.refundfence.core.OperationKey;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public sealed interface BatchLine {
             String paymentId,
             @Nullable Long amountMinor,
             @Nullable String currency,
-            @Nullable PaymentRequest payment,
+            @Nullable ValidPaymentRequest payment,
             @Nullable String reason,
             Map<String, String> metadata) {
         public Request {

@@ -108,7 +108,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     private Map<String, Long> dailyLimitLeft(DSLContext sql, BatchesRecord row) {
         Map<String, Long> before =
-                BatchRows.state(row) == Batch.State.CHECKED ? limits.leftToday(sql, row.getScope()) : Map.of();
+                BatchRows.state(row) == Batch.State.CHECKED ? limits.leftToday(sql, row.getCaller()) : Map.of();
         Map<String, Long> after = new TreeMap<>();
         for (Total total : BatchRows.totals(row)) {
             String currency = total.amount().currency();
@@ -261,7 +261,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             List<CheckedLine> lines = CheckedLine.page(sql, id, verdict, afterLine, limit);
             Map<String, RefundJobsRecord> refunds = Jobs.findAll(
                     sql,
-                    batch.getScope(),
+                    batch.getCaller(),
                     lines.stream()
                             .flatMap(line -> Stream.ofNullable(line.key()))
                             .toList());

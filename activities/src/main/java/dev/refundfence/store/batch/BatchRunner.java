@@ -131,8 +131,8 @@ public final class BatchRunner {
         int until = Math.min(from + CANCEL_CHUNK, batch.getAcceptedLines());
         List<Long> unsent = transactions.read(sql -> sql.selectDistinct(REFUND_JOBS.ID)
                 .from(BATCH_LINES.forceIndex("PRIMARY"))
-                .straightJoin(REFUND_JOBS.forceIndex("uk_refund_jobs_scope_operation_key"))
-                .on(REFUND_JOBS.SCOPE.eq(batch.getScope()), REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY))
+                .straightJoin(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
+                .on(REFUND_JOBS.CALLER.eq(batch.getCaller()), REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY))
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.between(from + 1, until))
                 .and(REFUND_JOBS.BATCH_ID.eq(batch.getId()))
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNull())

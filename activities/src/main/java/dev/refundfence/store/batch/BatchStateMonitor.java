@@ -140,13 +140,13 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         }
         ObjectNode event = JsonNodeFactory.instance.objectNode();
         event.put("batch_id", row.getId());
-        event.put("scope", row.getScope());
+        event.put("caller", row.getCaller());
         event.put("state", row.getState());
         event.put("lines", row.getLineCount());
         ObjectNode outcomes = event.putObject("outcomes");
         BatchReports.progress(sql, row).lines().forEach((outcome, lines) -> outcomes.put(outcome.word(), lines));
         event.put("created_at", row.getCreatedAt().toString());
         event.put("ended_at", row.getEndedAt().toString());
-        OutboxWriter.publishBatch(sql, "batch.finished", row.getScope(), event, row.getEndedAt());
+        OutboxWriter.publishBatch(sql, "batch.finished", row.getCaller(), event, row.getEndedAt());
     }
 }

@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.BATCH_LINES;
 
 import dev.refundfence.core.Truncate;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.schema.tables.records.BatchesRecord;
@@ -45,7 +45,7 @@ public record BatchUploads(Transactions transactions) {
      * @param header the cells of the first row
      * @param format the column separator, which the result file reuses
      */
-    public record FileInfo(Scope scope, @Nullable String operator, String name, List<String> header, String format) {}
+    public record FileInfo(Caller caller, @Nullable String operator, String name, List<String> header, String format) {}
 
     /** The result of an upload. {@code isNew} is false if the caller already had a batch with the same bytes. */
     public record Uploaded(Batch batch, boolean isNew) {}
@@ -58,7 +58,7 @@ public record BatchUploads(Transactions transactions) {
      * @param sha256 of the file's bytes, in lower-case hex
      */
     public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String sha256) {
-        Optional<Uploaded> earlier = find(file.scope(), sha256);
+        Optional<Uploaded> earlier = find(file.caller(), sha256);
         if (earlier.isPresent()) {
             return earlier.get();
         }
@@ -67,27 +67,27 @@ public record BatchUploads(Transactions transactions) {
         while (lines.hasNext()) {
             List<BatchLinesRecord> chunk = new ArrayList<>();
             while (chunk.size() < CHUNK && lines.hasNext()) {
-                chunk.add(row(file.scope(), id, stored + chunk.size() + 1, lines.next()));
+                chunk.add(row(file.caller(), id, stored + chunk.size() + 1, lines.next()));
             }
             stored = append(id, stored, chunk);
         }
         try {
             return finishUpload(id, stored, sha256);
         } catch (DuplicateKeyException uploadedMeanwhile) {
-            return find(file.scope(), sha256).orElseThrow(() -> uploadedMeanwhile);
+            return find(file.caller(), sha256).orElseThrow(() -> uploadedMeanwhile);
         }
     }
 
-    private Optional<Uploaded> find(Scope scope, String sha256) {
+    private Optional<Uploaded> find(Caller caller, String sha256) {
         return transactions
-                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.SCOPE.eq(scope.value()), BATCHES.SHA256.eq(sha256)))
+                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.CALLER.eq(caller.value()), BATCHES.SHA256.eq(sha256)))
                 .map(first -> new Uploaded(Batch.of(first), false));
     }
 
     private static long insert(DSLContext sql, FileInfo file) {
         Instant now = DatabaseClock.read(sql);
         BatchesRecord row = sql.newRecord(BATCHES);
-        row.setScope(file.scope().value());
+        row.setCaller(file.caller().value());
         row.setName(Truncate.text(file.name(), NAME_LENGTH));
         row.setUploadedBy(file.operator());
         row.setHeader(BatchRows.json(file.header()));
@@ -96,13 +96,13 @@ public record BatchUploads(Transactions transactions) {
         row.setTotals("[]");
         row.setNeedsApproval(file.operator() != null);
         row.setCreatedAt(now);
-        row.setChangedBy(new Batches.Actor(file.scope(), file.operator()).name());
+        row.setChangedBy(new Batches.Actor(file.caller(), file.operator()).name());
         row.setChangedAt(now);
         row.insert();
         return row.getId();
     }
 
-    private static BatchLinesRecord row(Scope scope, long id, int position, BatchLine line) {
+    private static BatchLinesRecord row(Caller caller, long id, int position, BatchLine line) {
         var row = new BatchLinesRecord();
         row.setBatchId(id);
         row.setLine(position);
@@ -111,7 +111,7 @@ public record BatchUploads(Transactions transactions) {
         switch (line) {
             case BatchLine.Parsed parsed -> {
                 BatchLine.Request request = parsed.request();
-                if (request.payment() != null && !request.payment().scope().equals(scope)) {
+                if (request.payment() != null && !request.payment().caller().equals(caller)) {
                     throw new IllegalArgumentException("a line carries a payment of another caller");
                 }
                 row.setOperationKey(request.key().value());

@@ -3,7 +3,7 @@ package dev.refundfence.store.batch;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -28,9 +28,9 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
     private static final Condition IS_UPLOADED = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
 
     /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
-    public record Actor(@Nullable Scope scope, @Nullable String operator) {
-        public static Actor caller(Scope scope) {
-            return new Actor(scope, null);
+    public record Actor(@Nullable Caller caller, @Nullable String operator) {
+        public static Actor caller(Caller caller) {
+            return new Actor(caller, null);
         }
 
         public static Actor operator(String name) {
@@ -38,7 +38,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
         }
 
         String name() {
-            return operator == null ? "caller " + scope : operator;
+            return operator == null ? "caller " + caller : operator;
         }
     }
 
@@ -73,20 +73,20 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
     public Optional<Batch> find(long id) {
         return transactions
                 .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), IS_UPLOADED))
-                .filter(row -> VisibleCallers.isVisible(row.getScope()))
+                .filter(row -> VisibleCallers.isVisible(row.getCaller()))
                 .map(Batch::of);
     }
 
     /**
      * At most {@code limit} batches, the newest first.
      *
-     * @param scope null for all callers
+     * @param caller null for all callers
      * @param beforeId the id of the previous page's last batch; null for the first page
      */
-    public List<Batch> list(@Nullable Scope scope, @Nullable Long beforeId, int limit) {
+    public List<Batch> list(@Nullable Caller caller, @Nullable Long beforeId, int limit) {
         return list(
                 DSL.and(
-                        scope == null ? DSL.noCondition() : BATCHES.SCOPE.eq(scope.value()),
+                        caller == null ? DSL.noCondition() : BATCHES.CALLER.eq(caller.value()),
                         beforeId == null ? DSL.noCondition() : BATCHES.ID.lt(beforeId)),
                 limit);
     }
@@ -98,7 +98,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
 
     private List<Batch> list(Condition which, int limit) {
         return transactions.read(sql -> sql.selectFrom(BATCHES)
-                .where(which, IS_UPLOADED, VisibleCallers.condition(BATCHES.SCOPE))
+                .where(which, IS_UPLOADED, VisibleCallers.condition(BATCHES.CALLER))
                 .orderBy(BATCHES.ID.desc())
                 .limit(limit)
                 .fetch(Batch::of));
@@ -222,8 +222,8 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
         return transactions.write(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
             if (row == null
-                    || !VisibleCallers.isVisible(row.getScope())
-                    || (actor.operator() == null && !new Scope(row.getScope()).equals(actor.scope()))) {
+                    || !VisibleCallers.isVisible(row.getCaller())
+                    || (actor.operator() == null && !new Caller(row.getCaller()).equals(actor.caller()))) {
                 return refuse(RefusalReason.NOT_FOUND, "there is no batch " + id);
             }
             Answer refusal = command.apply(sql, row);
@@ -265,7 +265,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
             OperatorActions.Kind kind,
             @Nullable String reason) {
         if (operator != null) {
-            String detail = "batch " + row.getId() + " of " + row.getScope() + ", " + row.getLineCount() + " lines"
+            String detail = "batch " + row.getId() + " of " + row.getCaller() + ", " + row.getLineCount() + " lines"
                     + BatchRows.totals(row).stream()
                             .map(total -> ", " + total.amount() + " at " + total.provider())
                             .collect(Collectors.joining());

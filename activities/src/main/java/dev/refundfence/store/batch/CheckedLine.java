@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.BATCH_LINES;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.store.database.PlainSql;
@@ -47,9 +47,9 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     }
 
     /** The payment to register for this line. Only for a verdict that has a captured amount. */
-    static Payment payment(String scope, BatchVerdictsRecord checked) {
+    static Payment payment(String caller, BatchVerdictsRecord checked) {
         var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
-        return new Payment(new Scope(scope), checked.getPaymentId(), providerPayment(checked), captured);
+        return new Payment(new Caller(caller), checked.getPaymentId(), providerPayment(checked), captured);
     }
 
     static Payment.ProviderRef providerPayment(BatchVerdictsRecord checked) {

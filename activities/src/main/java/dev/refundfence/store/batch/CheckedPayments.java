@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.BATCH_LINES;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;
@@ -40,7 +40,7 @@ final class CheckedPayments implements KnownPayments {
 
     private final Transactions transactions;
     private final long batchId;
-    private final String scope;
+    private final String caller;
     private final Set<String> loadedIds = new HashSet<>();
     private final Set<String> loadedProviderIds = new HashSet<>();
     private final Map<String, Entry> byId = new HashMap<>();
@@ -92,10 +92,10 @@ final class CheckedPayments implements KnownPayments {
         }
     }
 
-    CheckedPayments(Transactions transactions, long batchId, String scope) {
+    CheckedPayments(Transactions transactions, long batchId, String caller) {
         this.transactions = transactions;
         this.batchId = batchId;
-        this.scope = scope;
+        this.caller = caller;
     }
 
     @Override
@@ -107,7 +107,7 @@ final class CheckedPayments implements KnownPayments {
     }
 
     @Override
-    public Optional<StoredPayment> find(Scope own, String paymentId) {
+    public Optional<StoredPayment> find(Caller own, String paymentId) {
         return Optional.ofNullable(entry(paymentId)).map(entry -> StoredPayment.of(entry.row));
     }
 
@@ -140,7 +140,7 @@ final class CheckedPayments implements KnownPayments {
         Set<String> ids = new HashSet<>(paymentIds);
         List<Entry> entries = transactions.read(sql -> {
             for (PaymentsRecord row : sql.fetch(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))) {
-                if (row.getScope().equals(scope)) {
+                if (row.getCaller().equals(caller)) {
                     ids.add(row.getPaymentId());
                 } else {
                     byProviderPayment.put(PaymentTables.providerRef(row), new Entry(row, null));
@@ -168,7 +168,7 @@ final class CheckedPayments implements KnownPayments {
     private List<PendingLine> readOtherBatches(DSLContext sql, Set<String> ids) {
         Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
                 .from(BATCHES.forceIndex("ix_batches_open"))
-                .where(BATCHES.ENDED_AT.isNull(), BATCHES.SCOPE.eq(scope), BATCHES.ID.ne(batchId))
+                .where(BATCHES.ENDED_AT.isNull(), BATCHES.CALLER.eq(caller), BATCHES.ID.ne(batchId))
                 .and(BATCHES.STATE.ne(Batch.State.CANCELLED.word()))
                 .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
                 .fetchMap(BATCHES.ID, BATCHES.ACCEPTED_LINES);
@@ -190,8 +190,8 @@ final class CheckedPayments implements KnownPayments {
     }
 
     private List<Entry> read(DSLContext sql, Set<String> ids) {
-        List<PaymentsRecord> rows = PaymentTables.findAll(sql, scope, ids);
-        Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, scope, rows);
+        List<PaymentsRecord> rows = PaymentTables.findAll(sql, caller, ids);
+        Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, caller, rows);
         Map<String, Entry> entries = new HashMap<>();
         rows.forEach(row -> entries.put(row.getPaymentId(), new Entry(row, books.get(row.getPaymentId()))));
         List<Field<String>> names = List.of(
@@ -209,7 +209,7 @@ final class CheckedPayments implements KnownPayments {
                 .where(isPayable(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                 .groupBy(names)
                 .forEach(group -> {
-                    Payment carried = CheckedLine.payment(scope, group.into(BATCH_VERDICTS));
+                    Payment carried = CheckedLine.payment(caller, group.into(BATCH_VERDICTS));
                     Entry entry = entries.getOrDefault(carried.paymentId(), new Entry(PaymentTables.newRow(carried), null))
                             .withCapturedAtLeast(carried.captured().minor());
                     entry.earlierLinesMinor += group.get(taken).longValueExact();

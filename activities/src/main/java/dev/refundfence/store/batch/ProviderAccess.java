@@ -1,6 +1,6 @@
 package dev.refundfence.store.batch;
 
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.payment.KnownPayments;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ProviderAccess {
     /** A dry run of the payment's registration: returns the ids and the amount that it would be registered with. */
-    RegisterAnswer previewRegistration(PaymentRequest request, KnownPayments known);
+    RegisterAnswer previewRegistration(ValidPaymentRequest request, KnownPayments known);
 
     /**
      * Asks the provider how much of an unregistered payment it has refunded already, and returns that as the payment's

@@ -75,7 +75,7 @@ public final class DatabaseChecks {
 
     /** Whether the user can move a payment to another caller, which shows that it has more privileges than the migration grants. */
     public boolean hasExtraGrants() {
-        return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.SCOPE, "").where(DSL.falseCondition()));
+        return !isDenied(DSL.update(PAYMENTS).set(PAYMENTS.CALLER, "").where(DSL.falseCondition()));
     }
 
     private boolean isDenied(Query withoutEffect) {

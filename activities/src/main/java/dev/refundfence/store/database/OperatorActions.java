@@ -56,7 +56,7 @@ public final class OperatorActions {
         /** An operator retried an outgoing event whose delivery had been given up. */
         REDRIVE,
         /** An operator restarted a refund's workflow. */
-        UNWEDGE,
+        RESTART_WORKFLOW,
         /** An operator accepted a database that may have lost commits in a failover or a restore. */
         ADOPT_DATABASE,
         /** An operator confirmed that the database was not restored from a backup while no instance was running. */
@@ -73,18 +73,18 @@ public final class OperatorActions {
      * @param amount the amount that the action records as paid, or else the refund's requested amount; null if unknown
      */
     public record ActionTarget(
-            String scope,
+            String caller,
             @Nullable String operationKey,
             @Nullable String paymentId,
             @Nullable Money amount) {
 
         public static ActionTarget refund(RefundKey key, @Nullable Money amount) {
-            return new ActionTarget(key.scope().value(), key.operationKey().value(), null, amount);
+            return new ActionTarget(key.caller().value(), key.operationKey().value(), null, amount);
         }
 
         public static ActionTarget refund(RefundJobsRecord row) {
             return new ActionTarget(
-                    row.getScope(), row.getOperationKey(), null, new Money(row.getAmountMinor(), row.getCurrency()));
+                    row.getCaller(), row.getOperationKey(), null, new Money(row.getAmountMinor(), row.getCurrency()));
         }
     }
 
@@ -115,7 +115,7 @@ public final class OperatorActions {
         return sql.insertInto(OPERATOR_ACTIONS)
                 .set(OPERATOR_ACTIONS.OPERATOR, action.operator())
                 .set(OPERATOR_ACTIONS.ACTION, action.kind().word())
-                .set(OPERATOR_ACTIONS.SCOPE, about == null ? null : about.scope())
+                .set(OPERATOR_ACTIONS.CALLER, about == null ? null : about.caller())
                 .set(OPERATOR_ACTIONS.OPERATION_KEY, about == null ? null : about.operationKey())
                 .set(OPERATOR_ACTIONS.PAYMENT_ID, about == null ? null : about.paymentId())
                 .set(OPERATOR_ACTIONS.AMOUNT_MINOR, amount == null ? null : amount.minor())

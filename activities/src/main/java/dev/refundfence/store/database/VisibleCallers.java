@@ -27,14 +27,14 @@ public final class VisibleCallers {
     }
 
     /** Whether this thread may see that caller's data. Null stands for data of no caller, which every limit hides. */
-    public static boolean isVisible(@Nullable String scope) {
+    public static boolean isVisible(@Nullable String caller) {
         Set<String> callers = LIMIT.get();
-        return callers == null || (scope != null && callers.contains(scope));
+        return callers == null || (caller != null && callers.contains(caller));
     }
 
     /** {@link #isVisible} as an SQL condition on a column. Without a limit it adds nothing to the statement. */
-    public static Condition condition(Field<String> scope) {
+    public static Condition condition(Field<String> caller) {
         Set<String> callers = LIMIT.get();
-        return callers == null ? DSL.noCondition() : scope.in(callers);
+        return callers == null ? DSL.noCondition() : caller.in(callers);
     }
 }

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>successes of two different refunds, or a success and a failure of one that may have been executed again:
  *       {@code Ambiguous}, for an operator to review
- *   <li>a success that no final failure has undone: money moved as ordered
- *   <li>a mismatch: money moved, or will move, other than ordered
+ *   <li>a success that no final failure has undone: money moved as requested
+ *   <li>a mismatch: money moved, or will move, other than requested
  *   <li>an ambiguous reply to the current call; an earlier one proves nothing
  *   <li>a pending refund that is not known to have failed: it may still move money
  *   <li>a failure: our refund ended without moving money

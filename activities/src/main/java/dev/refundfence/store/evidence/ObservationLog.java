@@ -58,7 +58,7 @@ public final class ObservationLog {
 
         return PlainSql.insert(
                 sql,
-                "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, verified, "
+                "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, is_proof, "
                         + "job_id, attempt, provider_key, outcome, provider_refund_id, detail, status_word, "
                         + "amount_minor, currency, bank_reference, payload, reason, review_reason, replayed, received_at) "
                         + "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(6))",
@@ -92,7 +92,7 @@ public final class ObservationLog {
         return PlainSql.execute(
                         sql,
                         "INSERT INTO provider_observations (provider, provider_account, provider_key, job_id, attempt, kind,"
-                                + " verified, received_at, dedup_key, outcome, provider_refund_id, status_word, amount_minor,"
+                                + " is_proof, received_at, dedup_key, outcome, provider_refund_id, status_word, amount_minor,"
                                 + " currency, bank_reference, payload) SELECT provider, provider_account, provider_key, id,"
                                 + " attempt, 'send', TRUE, UTC_TIMESTAMP(6), ?, ?, ?, ?, ?, ?, ?, ? FROM refund_jobs"
                                 + " WHERE id = ? AND claim_id = ? FOR UPDATE",

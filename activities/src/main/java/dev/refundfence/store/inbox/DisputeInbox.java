@@ -1,7 +1,7 @@
 package dev.refundfence.store.inbox;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
@@ -42,8 +42,8 @@ public final class DisputeInbox {
      * Sets or clears the caller's own flag that the payment is disputed. A dispute that the provider reports as open stays open. Returns
      * the updated payment; empty if this caller has no such payment.
      */
-    public Optional<StoredPayment> setDisputed(Scope scope, String paymentId, boolean disputed) {
-        return change(scope, paymentId, payment -> Disputes.setCallerMark(payment, disputed));
+    public Optional<StoredPayment> setDisputed(Caller caller, String paymentId, boolean disputed) {
+        return change(caller, paymentId, payment -> Disputes.setCallerMark(payment, disputed));
     }
 
     /**
@@ -55,8 +55,8 @@ public final class DisputeInbox {
      * @param disputed the caller's mark from now on. A mere repeat does not clear the mark, which may by now stand for a newer dispute
      */
     public Optional<StoredPayment> reportLoss(
-            Scope scope, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
-        return change(scope, paymentId, payment -> {
+            Caller caller, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
+        return change(caller, paymentId, payment -> {
             var lost = new Money(
                     Objects.requireNonNullElse(lostMinor, payment.row.getCapturedMinor()), payment.row.getCurrency());
             if (Disputes.storeCallersLoss(payment, disputeId, lost) || disputed) {
@@ -65,8 +65,8 @@ public final class DisputeInbox {
         });
     }
 
-    private Optional<StoredPayment> change(Scope scope, String paymentId, Consumer<LockedPayment> change) {
-        return transactions.write(sql -> Optional.ofNullable(LockedPayment.lock(sql, scope.value(), paymentId))
+    private Optional<StoredPayment> change(Caller caller, String paymentId, Consumer<LockedPayment> change) {
+        return transactions.write(sql -> Optional.ofNullable(LockedPayment.lock(sql, caller.value(), paymentId))
                 .map(payment -> {
                     change.accept(payment);
                     Holds.update(payment);

@@ -15,7 +15,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.WebhookMessage;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -69,7 +69,7 @@ public final class EvidenceInbox {
          * @param observationId the row
          * @param refund the refund
          */
-        record Matched(long observationId, RefundRequest refund) implements InboxAnswer {}
+        record Matched(long observationId, ValidRefundRequest refund) implements InboxAnswer {}
 
         /** Stored. It matches no known refund, but names a payment of ours, whose balance it lowers until it is looked up. */
         record OutsideRefund(long observationId) implements InboxAnswer {}
@@ -164,7 +164,7 @@ public final class EvidenceInbox {
         return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
                 .from(PAYMENTS)
                 .join(OUTFLOWS)
-                .on(OUTFLOWS.SCOPE.eq(PAYMENTS.SCOPE), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
+                .on(OUTFLOWS.CALLER.eq(PAYMENTS.CALLER), OUTFLOWS.PAYMENT_ID.eq(PAYMENTS.PAYMENT_ID))
                 .where(PaymentTables.isPayment(PAYMENTS, at))
                 .and(OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()).or(OUTFLOWS.PROVEN.isNotNull()))
@@ -280,11 +280,11 @@ public final class EvidenceInbox {
             boolean ours = news != null
                     && EvidenceApplier.applyReport(sql, null, news, origin, news.outcome())
                                     .row()
-                                    .getScope()
+                                    .getCaller()
                             != null;
             answer = ours ? new InboxAnswer.OutsideRefund(id) : new InboxAnswer.Unmatched(id);
         } else {
-            ProviderOutcome outcome = event.outcomeFor().apply(refund.order());
+            ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
             answer = apply(refund, origin, dedupKey, event);
             if (reported == null) {
                 EvidenceApplier.applyReport(refund, outcome, event.reply(), origin);
@@ -331,7 +331,7 @@ public final class EvidenceInbox {
     }
 
     static InboxAnswer.Matched apply(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
-        ProviderOutcome outcome = event.outcomeFor().apply(refund.order());
+        ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
         long id = append(refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
         if (!refund.state().isClosed()) {
             EvidenceApplier.onNewObservation(

@@ -3,7 +3,7 @@ package dev.refundfence.store.inbox;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
@@ -76,7 +76,7 @@ public final class OutflowLookUps {
      * @param attempt the fencing token
      * @param origin the origin of what the look-up shows, as long as no newer claim exists
      * @param payment null while it is not known or not registered
-     * @param order the call data of our refund that the outflow pays; null if it pays none
+     * @param send the call data of our refund that the outflow pays; null if it pays none
      */
     public record Claim(
             Outflow outflow,
@@ -84,7 +84,7 @@ public final class OutflowLookUps {
             Origin origin,
             ProviderContract contract,
             @Nullable Payment payment,
-            @Nullable CallOrder order) {}
+            @Nullable SendRequest send) {}
 
     /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */
     public Optional<Claim> claim(long id, ProviderContract contract) {
@@ -109,10 +109,10 @@ public final class OutflowLookUps {
             }
             LockedPayment owner = locked.payment();
             Payment payment = owner == null ? null : PaymentTables.toPayment(owner.row);
-            CallOrder order = job == null || owner == null ? null : Jobs.order(job, owner.row.getProviderPaymentId());
+            SendRequest send = job == null || owner == null ? null : Jobs.sendRequest(job, owner.row.getProviderPaymentId());
             var origin = Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.LATEST_PROOF);
             return TransactionResult.commit(
-                    Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, contract, payment, order)));
+                    Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, contract, payment, send)));
         });
     }
 
@@ -147,7 +147,7 @@ public final class OutflowLookUps {
                 setStatusAndNextLookUp(outflow, status, null, contract);
             }
             ProviderOutcome outcome =
-                    refund == null ? reported.outcome() : shown.outcomeFor().apply(refund.order());
+                    refund == null ? reported.outcome() : shown.outcomeFor().apply(refund.sendRequest());
             String code = outcome instanceof ProviderOutcome.Failed failed ? failed.code() : "failed";
             EvidenceApplier.saveOutflow(sql, refund, outflow, code);
             boolean changed = !before.moneyFingerprint().equals(outflow.outflow().moneyFingerprint());
@@ -304,7 +304,7 @@ public final class OutflowLookUps {
             }
             boolean wasOverdue = outflow.row().getOverdue();
             setStatusAndNextLookUp(outflow, result.apply(outflow), outcomeIfNotShown, claim.contract());
-            if (outflow.row().getScope() == null
+            if (outflow.row().getCaller() == null
                     && outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED
                     && outflow.row().getOverdue()
                     && !wasOverdue) {
@@ -333,7 +333,7 @@ public final class OutflowLookUps {
         boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
         // Operators are not asked about an outflow without a payment, so its look-ups end only once the provider
         // answers.
-        boolean staysOrphan = outflow.row().getScope() == null && status.isOverdue() && !unanswered;
+        boolean staysOrphan = outflow.row().getCaller() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered
                 && (outflow.outflow().kind() != Outflow.Kind.UNEXPLAINED

@@ -78,6 +78,6 @@ public final class RefundedTotals {
                 payment.sql,
                 payment.origin(Outflow.Source.LOOKUP, Origin.Grade.LATEST_PROOF, true),
                 "outflow/" + UUID.randomUUID(),
-                new ProviderEvent(id, new ProviderEvent.RefundRef(null, id), order -> reported.outcome(), reply, reported));
+                new ProviderEvent(id, new ProviderEvent.RefundRef(null, id), send -> reported.outcome(), reply, reported));
     }
 }

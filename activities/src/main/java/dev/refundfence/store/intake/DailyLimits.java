@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.DAILY_TOTALS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.DailyTotalsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
  * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a stolen secret. A
  * refund counts on the day it is accepted, however it ends. A refund that an operator requested counts on the day of its approval.
  *
- * @param byScope minor units by upper-case currency. A caller without any has no limit; one with any may refund in no other currency
+ * @param byCaller minor units by upper-case currency. A caller without any has no limit; one with any may refund in no other currency
  */
-public record DailyLimits(Map<String, Map<String, Long>> byScope) {
+public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
 
     public DailyLimits {
-        byScope = Map.copyOf(byScope);
+        byCaller = Map.copyOf(byCaller);
     }
 
     /** Adds the refund to today's total, which must be the transaction's last lock. Returns null if it fits; otherwise roll back. */
-    public AcceptAnswer.@Nullable Refused tryCount(DSLContext sql, RefundRequest request, Instant now) {
-        return refusal(request, () -> add(sql, request.key().scope().value(), request.amount(), now));
+    public AcceptAnswer.@Nullable Refused tryCount(DSLContext sql, ValidRefundRequest request, Instant now) {
+        return refusal(request, () -> add(sql, request.key().caller().value(), request.amount(), now));
     }
 
     /** Counts many refunds of one caller in one transaction. The day's total stays locked from the first refund until the commit. */
@@ -42,21 +42,21 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
         private final Map<String, Long> before = new HashMap<>();
         private final Map<String, Long> taken = new HashMap<>();
 
-        Allowance(DSLContext sql, String scope) {
+        Allowance(DSLContext sql, String caller) {
             this.sql = sql;
             this.now = DatabaseClock.read(sql);
             Transactions.beforeCommit(
-                    sql, () -> taken.forEach((currency, minor) -> add(sql, scope, new Money(minor, currency), now)));
+                    sql, () -> taken.forEach((currency, minor) -> add(sql, caller, new Money(minor, currency), now)));
         }
 
         /** Counts the refund and returns null if it fits. A refused refund is not counted, so the transaction may continue. */
-        AcceptAnswer.@Nullable Refused tryCount(RefundRequest request) {
-            String scope = request.key().scope().value();
+        AcceptAnswer.@Nullable Refused tryCount(ValidRefundRequest request) {
+            String caller = request.key().caller().value();
             String currency = request.amount().currency();
             long withIt = taken.getOrDefault(currency, 0L) + request.amount().minor();
             AcceptAnswer.Refused refusal = refusal(
                     request,
-                    () -> before.computeIfAbsent(currency, any -> add(sql, scope, new Money(0, currency), now))
+                    () -> before.computeIfAbsent(currency, any -> add(sql, caller, new Money(0, currency), now))
                             + withIt);
             if (refusal == null && before.containsKey(currency)) {
                 taken.put(currency, withIt);
@@ -66,20 +66,20 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
     }
 
     /** The minor units that the caller may still refund today, by currency; empty if it has no limit. Locks nothing. */
-    public Map<String, Long> leftToday(DSLContext sql, String scope) {
-        Map<String, Long> left = new HashMap<>(byScope.getOrDefault(scope, Map.of()));
-        left.replaceAll((currency, limit) -> limit - total(sql, scope, currency, DatabaseClock.read(sql)));
+    public Map<String, Long> leftToday(DSLContext sql, String caller) {
+        Map<String, Long> left = new HashMap<>(byCaller.getOrDefault(caller, Map.of()));
+        left.replaceAll((currency, limit) -> limit - total(sql, caller, currency, DatabaseClock.read(sql)));
         return left;
     }
 
     /** Refuses a refund that alone exceeds the daily limit; null otherwise. Counts nothing. */
-    AcceptAnswer.@Nullable Refused checkAmountAlone(RefundRequest request) {
+    AcceptAnswer.@Nullable Refused checkAmountAlone(ValidRefundRequest request) {
         return refusal(request, () -> request.amount().minor());
     }
 
-    private AcceptAnswer.@Nullable Refused refusal(RefundRequest request, LongSupplier totalWithIt) {
-        String scope = request.key().scope().value();
-        Map<String, Long> limits = byScope.getOrDefault(scope, Map.of());
+    private AcceptAnswer.@Nullable Refused refusal(ValidRefundRequest request, LongSupplier totalWithIt) {
+        String caller = request.key().caller().value();
+        Map<String, Long> limits = byCaller.getOrDefault(caller, Map.of());
         if (limits.isEmpty()) {
             return null;
         }
@@ -89,29 +89,29 @@ public record DailyLimits(Map<String, Map<String, Long>> byScope) {
                 ? null
                 : new AcceptAnswer.Refused(
                         RefusalCode.DAILY_LIMIT_EXCEEDED,
-                        "amount_minor: this would take " + scope + " over its " + limit + " a day (refunds.clients."
-                                + scope + ".limits." + amount.currency()
+                        "amount_minor: this would take " + caller + " over its " + limit + " a day (refunds.callers."
+                                + caller + ".limits." + amount.currency()
                                 + "); ask again with the same key after 00:00 UTC, or when the limit is raised");
     }
 
     /** Adds the amount and returns today's total. */
-    private static long add(DSLContext sql, String scope, Money amount, Instant now) {
+    private static long add(DSLContext sql, String caller, Money amount, Instant now) {
         Instant today = now.truncatedTo(ChronoUnit.DAYS);
         var insert = sql.insertInto(DAILY_TOTALS)
-                .set(DAILY_TOTALS.SCOPE, scope)
+                .set(DAILY_TOTALS.CALLER, caller)
                 .set(DAILY_TOTALS.CURRENCY, amount.currency())
                 .set(DAILY_TOTALS.UTC_DAY, today)
                 .set(DAILY_TOTALS.ACCEPTED_MINOR, amount.minor());
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         sql.execute(
                 "{0} ON DUPLICATE KEY UPDATE accepted_minor = accepted_minor + {1}", insert, DSL.val(amount.minor()));
-        return total(sql, scope, amount.currency(), now);
+        return total(sql, caller, amount.currency(), now);
     }
 
-    private static long total(DSLContext sql, String scope, String currency, Instant now) {
+    private static long total(DSLContext sql, String caller, String currency, Instant now) {
         return sql.fetchOptional(
                         DAILY_TOTALS,
-                        DAILY_TOTALS.SCOPE.eq(scope),
+                        DAILY_TOTALS.CALLER.eq(caller),
                         DAILY_TOTALS.CURRENCY.eq(currency),
                         DAILY_TOTALS.UTC_DAY.eq(now.truncatedTo(ChronoUnit.DAYS)))
                 .map(DailyTotalsRecord::getAcceptedMinor)

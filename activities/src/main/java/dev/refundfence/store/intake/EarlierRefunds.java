@@ -6,14 +6,14 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ParsedRefund;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.TransitionCause;
@@ -154,7 +154,7 @@ final class EarlierRefunds {
                                 REFUND_JOBS.PROVIDER.eq(payment.row.getProvider()),
                                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(payment.row.getProviderAccount()),
                                 REFUND_JOBS.PROVIDER_KEY.eq(entry.refundRef().providerKey()),
-                                REFUND_JOBS.SCOPE.eq(payment.row.getScope())));
+                                REFUND_JOBS.CALLER.eq(payment.row.getCaller())));
     }
 
     private boolean declareAll() {
@@ -217,7 +217,7 @@ final class EarlierRefunds {
         } else if (status.proven() == null && !status.overruled()) {
             outflow.applyReport(succeeded(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
         }
-        if (!outflow.outflow().isConfirmed() || outflow.row().getScope() == null) {
+        if (!outflow.outflow().isConfirmed() || outflow.row().getCaller() == null) {
             throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out");
         }
         boolean isNews = key != null || (isHistory && !outflow.outflow().isHistory());
@@ -290,17 +290,17 @@ final class EarlierRefunds {
 
     private boolean isOfAnotherPayment(OutflowsRecord row) {
         List<String> ids = Outflows.paymentIds(row);
-        return row.getScope() == null
+        return row.getCaller() == null
                 ? !ids.isEmpty()
                         && !ids.contains(payment.row.getProviderPaymentId())
                         && !listed.containsKey(row.getReference())
-                : !row.getScope().equals(payment.row.getScope())
+                : !row.getCaller().equals(payment.row.getCaller())
                         || !row.getPaymentId().equals(payment.row.getPaymentId());
     }
 
     private void storeAsSucceeded(String key, EarlierRefund refund, LockedOutflow outflow) {
-        var request = new RefundRequest(
-                refundKey(key), payment.row.getPaymentId(), money(refund.amountMinor()), RefundRequest.Extras.NONE);
+        var request = new ValidRefundRequest(
+                refundKey(key), payment.row.getPaymentId(), money(refund.amountMinor()), ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
         RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
         row.setState(RefundState.SUCCEEDED.word());
@@ -324,7 +324,7 @@ final class EarlierRefunds {
     }
 
     private RefundKey refundKey(String key) {
-        return new RefundKey(new Scope(payment.row.getScope()), new OperationKey(key));
+        return new RefundKey(new Caller(payment.row.getCaller()), new OperationKey(key));
     }
 
     private Money money(long minor) {

@@ -91,11 +91,11 @@ public final class PaymentIntake {
      * As {@link #register(Payment)} for many payments of one caller. New payments are inserted together, and one by one only after a
      * conflict. Returns the refusals by payment id.
      */
-    public Map<String, RegisterAnswer.Refused> registerAll(String scope, List<Payment> all) {
+    public Map<String, RegisterAnswer.Refused> registerAll(String caller, List<Payment> all) {
         Set<Payment> stored =
                 transactions
                         .read(sql -> PaymentTables.findAll(
-                                sql, scope, all.stream().map(Payment::paymentId).toList()))
+                                sql, caller, all.stream().map(Payment::paymentId).toList()))
                         .stream()
                         .map(PaymentTables::toPayment)
                         .collect(Collectors.toSet());
@@ -134,7 +134,7 @@ public final class PaymentIntake {
             return transactions.write(work);
         } catch (DuplicateKeyException taken) {
             // A concurrent request has stored one of the earlier refunds, or its key, for another payment.
-            if (taken.isOn("uk_refund_jobs_provider_refund_id") || taken.isOn("uk_refund_jobs_scope_operation_key")) {
+            if (taken.isOn("uk_refund_jobs_provider_refund_id") || taken.isOn("uk_refund_jobs_caller_operation_key")) {
                 throw new RefusedException(
                         RefusalCode.HISTORY_INVALID,
                         "earlier_refunds: an operation_key or a provider_refund_id belongs to another refund; check both");
@@ -168,7 +168,7 @@ public final class PaymentIntake {
 
     /** Throws a {@link RefusedException} if one of the payment's two ids is registered for another payment. */
     public static void requireNoConflict(KnownPayments payments, Payment payment) {
-        payments.find(payment.scope(), payment.paymentId()).ifPresent(stored -> requireSame(stored.payment(), payment));
+        payments.find(payment.caller(), payment.paymentId()).ifPresent(stored -> requireSame(stored.payment(), payment));
         requireOwner(payments, payment);
     }
 
@@ -187,7 +187,7 @@ public final class PaymentIntake {
     /** Throws a {@link RefusedException} if the provider's id is registered for another payment. The refusal names the other payment only to its own caller. */
     public static void requireOwner(KnownPayments payments, Payment payment) {
         Payment owner = payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
-        if (!owner.scope().equals(payment.scope())) {
+        if (!owner.caller().equals(payment.caller())) {
             throw conflict("provider_payment_id is registered by another caller; only its owner can refund a payment");
         }
         if (!owner.paymentId().equals(payment.paymentId())) {
@@ -238,9 +238,9 @@ public final class PaymentIntake {
         OperatorActions.record(
                 locked.sql,
                 new OperatorActions.Action(
-                        "caller " + right.scope(),
+                        "caller " + right.caller(),
                         OperatorActions.Kind.CORRECT_PAYMENT,
-                        new OperatorActions.ActionTarget(right.scope().value(), null, right.paymentId(), right.captured()),
+                        new OperatorActions.ActionTarget(right.caller().value(), null, right.paymentId(), right.captured()),
                         "was " + describe(wrong),
                         null));
         return locked.snapshot();
@@ -314,11 +314,11 @@ public final class PaymentIntake {
     }
 
     private static LockedPayment lock(DSLContext sql, Payment payment) {
-        LockedPayment locked = LockedPayment.lock(sql, payment.scope().value(), payment.paymentId());
+        LockedPayment locked = LockedPayment.lock(sql, payment.caller().value(), payment.paymentId());
         if (locked == null) {
             throw new RefusedException(
                     RefusalCode.PAYMENT_UNKNOWN,
-                    "payment_id: scope " + payment.scope() + " has no payment " + payment.paymentId()
+                    "payment_id: caller " + payment.caller() + " has no payment " + payment.paymentId()
                             + "; register it first");
         }
         return locked;

@@ -12,7 +12,7 @@ import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
 import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.AcceptAnswer.Refused;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.rules.TransitionCause;
@@ -64,7 +64,7 @@ public final class RefundIntake {
     private final DailyLimits limits;
     private final Map<String, Long> approvalAbove;
     private final @Nullable Admissions admissions;
-    private final Consumer<RefundRequest> startWorkflow;
+    private final Consumer<ValidRefundRequest> startWorkflow;
 
     /**
      * @param contracts the contract of a provider by its name; null for a provider that is not configured here
@@ -79,7 +79,7 @@ public final class RefundIntake {
             DailyLimits limits,
             Map<String, Long> approvalAbove,
             @Nullable Admissions admissions,
-            Consumer<RefundRequest> startWorkflow) {
+            Consumer<ValidRefundRequest> startWorkflow) {
         this.approvalAbove = Map.copyOf(approvalAbove);
         this.transactions = transactions;
         this.limits = limits;
@@ -98,17 +98,17 @@ public final class RefundIntake {
      * dispute or for too little balance is stored as a failed refund without a reservation, unless the balance is still undecided. Idempotent, also after a
      * {@link CommitUnknownException}.
      */
-    public AcceptAnswer accept(RefundRequest request) {
+    public AcceptAnswer accept(ValidRefundRequest request) {
         return accept(request, null);
     }
 
-    /** As {@link #accept(RefundRequest)}. {@code operator} is the requesting operator, whom another must approve; null for a caller. */
-    public AcceptAnswer accept(RefundRequest request, @Nullable String operator) {
+    /** As {@link #accept(ValidRefundRequest)}. {@code operator} is the requesting operator, whom another must approve; null for a caller. */
+    public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
         return recordAnswer(request, operator, storeOrReplay(request, operator));
     }
 
     /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
-    public AcceptAnswer refuse(RefundRequest request, @Nullable String operator, Refused refusal) {
+    public AcceptAnswer refuse(ValidRefundRequest request, @Nullable String operator, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
         return recordAnswer(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
@@ -119,7 +119,7 @@ public final class RefundIntake {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private AcceptAnswer recordAnswer(RefundRequest request, @Nullable String operator, AcceptAnswer answer) {
+    private AcceptAnswer recordAnswer(ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn(
@@ -135,15 +135,15 @@ public final class RefundIntake {
         // remembers it. A stored refusal is noted too: it may stem from an operator's request, which was not noted.
         if (operator == null
                 && (answer instanceof Conflict || answer instanceof Refused || repeatsOperatorRequest(request, answer))) {
-            noteRefusal(request.key().scope().value(), request.paymentId());
+            noteRefusal(request.key().caller().value(), request.paymentId());
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;
     }
 
     /** Sets {@code first_refused_at}, after which more outflows count as possible double payments. Ignores an unknown payment. */
-    public void noteRefusal(String scope, String paymentId) {
-        transactions.write(sql -> noteRefusal(LockedPayment.lock(sql, scope, paymentId)));
+    public void noteRefusal(String caller, String paymentId) {
+        transactions.write(sql -> noteRefusal(LockedPayment.lock(sql, caller, paymentId)));
     }
 
     private static boolean noteRefusal(@Nullable LockedPayment payment) {
@@ -161,7 +161,7 @@ public final class RefundIntake {
      * Fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction. If the request is a repeat or is
      * refused, or if {@code alongside} violates a unique key, it stores nothing and returns null; call {@link #accept} then.
      */
-    public @Nullable Accepted tryToAccept(RefundRequest request, Consumer<DSLContext> alongside) {
+    public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<DSLContext> alongside) {
         AcceptAnswer answer;
         try {
             answer = transactions.run(sql -> {
@@ -183,7 +183,7 @@ public final class RefundIntake {
     }
 
     /** Whether the caller has repeated the key of an operator's unpaid request, which operators can still reject or withdraw. */
-    private boolean repeatsOperatorRequest(RefundRequest request, AcceptAnswer answer) {
+    private boolean repeatsOperatorRequest(ValidRefundRequest request, AcceptAnswer answer) {
         return answer instanceof AlreadyAccepted
                 && transactions.read(sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
     }
@@ -203,7 +203,7 @@ public final class RefundIntake {
      */
     public record BatchTerms(
             long id,
-            String scope,
+            String caller,
             Instant uploadedAt,
             @Nullable String operator,
             boolean isApproved,
@@ -211,7 +211,7 @@ public final class RefundIntake {
             boolean isCancelled) {}
 
     /** A batch line, with what its check saw: the provider's payment, and the id of that payment's newest refund (0 if it had none). */
-    public record BatchRequest(RefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
+    public record BatchRequest(ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
 
     private record InBatch(BatchTerms terms, BatchRequest line, DailyLimits.Allowance allowance) {}
 
@@ -223,24 +223,24 @@ public final class RefundIntake {
      * @return the answers for the first lines: it stops before a line whose payment is locked, and after one that exceeds the daily limit
      */
     public List<AcceptAnswer> acceptAll(DSLContext sql, BatchTerms batch, List<BatchRequest> lines) {
-        List<RefundRequest> requests = lines.stream().map(BatchRequest::request).toList();
+        List<ValidRefundRequest> requests = lines.stream().map(BatchRequest::request).toList();
         // Wait only for the first payment's lock, so that we never wait while holding another payment.
         lock(sql, requests.getFirst());
         Map<String, LockedPayment> payments = LockedPayment.lockSkippingBusy(
                 sql,
-                batch.scope(),
-                requests.stream().map(RefundRequest::paymentId).toList());
+                batch.caller(),
+                requests.stream().map(ValidRefundRequest::paymentId).toList());
         Map<String, RefundJobsRecord> taken = Jobs.findAll(
                 sql,
-                batch.scope(),
+                batch.caller(),
                 requests.stream()
                         .map(request -> request.key().operationKey().value())
                         .toList());
         PlainSql.deferInserts(sql);
-        DailyLimits.Allowance allowance = limits.new Allowance(sql, batch.scope());
+        DailyLimits.Allowance allowance = limits.new Allowance(sql, batch.caller());
         List<AcceptAnswer> answers = new ArrayList<>();
         for (BatchRequest line : lines) {
-            RefundRequest request = line.request();
+            ValidRefundRequest request = line.request();
             LockedPayment payment = payments.get(request.paymentId());
             if (payment == null && !answers.isEmpty()) {
                 break;
@@ -262,7 +262,7 @@ public final class RefundIntake {
             }
             Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
         }
-        LockedPayment.recountTogether(sql, batch.scope(), payments.values());
+        LockedPayment.recountTogether(sql, batch.caller(), payments.values());
         return answers;
     }
 
@@ -272,7 +272,7 @@ public final class RefundIntake {
      * @param payment need not be registered yet; null if the line's payment is unknown
      * @param earlierMinor what the batch's earlier lines take of the payment
      */
-    public @Nullable Refused checkLine(RefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
+    public @Nullable Refused checkLine(ValidRefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
         Refused invalid = RequestValidation.firstError(
                 request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
         if (invalid != null || payment == null) {
@@ -306,7 +306,7 @@ public final class RefundIntake {
     }
 
     /** Returns the stored answer if this exact request is stored; otherwise logs and returns {@code refusal}. Stores nothing. */
-    public AcceptAnswer refuseUnlessStored(RefundRequest request, Refused refusal) {
+    public AcceptAnswer refuseUnlessStored(ValidRefundRequest request, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         if (stored != null && !(stored instanceof Conflict)) {
             return stored;
@@ -316,8 +316,8 @@ public final class RefundIntake {
         return refusal;
     }
 
-    /** What {@link #accept(RefundRequest, String)} would answer now to an operator's request. Nothing is kept, logged or counted. */
-    public AcceptAnswer preview(RefundRequest request, String operator) {
+    /** What {@link #accept(ValidRefundRequest, String)} would answer now to an operator's request. Nothing is kept, logged or counted. */
+    public AcceptAnswer preview(ValidRefundRequest request, String operator) {
         // transactions.read rolls back, so what store writes here is discarded.
         return transactions.read(sql -> {
             LockedPayment payment = lock(sql, request);
@@ -329,11 +329,11 @@ public final class RefundIntake {
     }
 
     /** Null if the request's payment is not registered. */
-    private static @Nullable LockedPayment lock(DSLContext sql, RefundRequest request) {
-        return LockedPayment.lock(sql, request.key().scope().value(), request.paymentId());
+    private static @Nullable LockedPayment lock(DSLContext sql, ValidRefundRequest request) {
+        return LockedPayment.lock(sql, request.key().caller().value(), request.paymentId());
     }
 
-    private AcceptAnswer storeOrReplay(RefundRequest request, @Nullable String operator) {
+    private AcceptAnswer storeOrReplay(ValidRefundRequest request, @Nullable String operator) {
         try {
             return transactions.run(sql -> store(sql, lock(sql, request), request, operator, null));
         } catch (DuplicateKeyException taken) {
@@ -394,7 +394,7 @@ public final class RefundIntake {
     private TransactionResult<AcceptAnswer> store(
             DSLContext sql,
             @Nullable LockedPayment locked,
-            RefundRequest request,
+            ValidRefundRequest request,
             @Nullable String operator,
             @Nullable InBatch batch) {
         ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
@@ -485,7 +485,7 @@ public final class RefundIntake {
 
     /** Returns the stored answer or the key conflict, if there is one, and only otherwise the refusal. */
     private static TransactionResult<AcceptAnswer> refuseWithoutStoring(
-            DSLContext sql, RefundRequest request, Refused refusal) {
+            DSLContext sql, ValidRefundRequest request, Refused refusal) {
         return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
     }
 
@@ -502,12 +502,12 @@ public final class RefundIntake {
         }
     }
 
-    static RefundJobsRecord newRow(RefundRequest request, LockedPayment payment, ProviderContract contract) {
+    static RefundJobsRecord newRow(ValidRefundRequest request, LockedPayment payment, ProviderContract contract) {
         Instant now = payment.lockedAt;
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         request.extras().metadata().forEach(metadata::put);
         RefundJobsRecord row = new RefundJobsRecord();
-        row.setScope(request.key().scope().value());
+        row.setCaller(request.key().caller().value());
         row.setOperationKey(request.key().operationKey().value());
         row.setRequestHash(request.hash());
         row.setPaymentId(request.paymentId());
@@ -530,12 +530,12 @@ public final class RefundIntake {
         return row;
     }
 
-    private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, RefundRequest request) {
+    private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, ValidRefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
         return stored == null ? null : replay(sql, stored, request);
     }
 
-    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, RefundRequest request) {
+    private static AcceptAnswer replay(DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
         if (!stored.getRequestHash().equals(request.hash())) {
             return new Conflict(stored.getRequestHash(), request.hash());
         }

@@ -3,7 +3,7 @@ package dev.refundfence.store.intake;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer.Refused;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +15,11 @@ final class RequestValidation {
 
     /** The first validation error, in the order that the API documents; null if the request is valid. */
     static @Nullable Refused firstError(
-            RefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
+            ValidRefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
         if (payment == null) {
             return new Refused(
                     RefusalCode.PAYMENT_UNKNOWN,
-                    "payment_id: scope " + request.key().scope() + " has no payment " + request.paymentId()
+                    "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
                             + "; register it first, with any earlier refunds, or send it along as payment");
         }
         if (!payment.getCurrency().equals(request.amount().currency())) {

@@ -8,7 +8,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.rules.TokenBucket;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -67,7 +67,7 @@ public final class Admissions {
 
     private static final Field<Boolean> HAS_EARLIER_REFUNDS = DSL.field(DSL.exists(DSL.selectOne()
             .from(PAYMENTS)
-            .where(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+            .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
             .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.OUTSIDE_MINOR).gt(0L))));
 
     private final Transactions transactions;
@@ -92,25 +92,25 @@ public final class Admissions {
      * @param attempt how many claims it has had; after the first, its workflow is probably running
      * @param previousAdmissionExpired whether its previous admission ran out unclaimed, so that its workflow may be stuck
      */
-    public record Refund(long jobId, RefundRequest request, Permits permits, long attempt, boolean previousAdmissionExpired)
+    public record Refund(long jobId, ValidRefundRequest request, Permits permits, long attempt, boolean previousAdmissionExpired)
             implements Work {}
 
     /**
      * A look-up of an outflow (a refund or dispute at the provider), or a read of a payment. Report its end with {@link #lookUpFinished}.
      *
      * @param outflowId null for a read of the payment
-     * @param scope null, like {@code paymentId}, for an outflow whose payment is not known
+     * @param caller null, like {@code paymentId}, for an outflow whose payment is not known
      */
     public record LookUp(
             @Nullable Long outflowId,
-            @Nullable String scope,
+            @Nullable String caller,
             @Nullable String paymentId,
             Permits permits) implements Work {
         /**
          * The payment, or the outflow if its payment is unknown. A subject has one look-up at a time, even if 300 of its outflows are due.
          */
         String subject() {
-            return scope == null ? String.valueOf(outflowId) : scope + "/" + paymentId;
+            return caller == null ? String.valueOf(outflowId) : caller + "/" + paymentId;
         }
     }
 
@@ -197,7 +197,7 @@ public final class Admissions {
                         PROVIDER_RATE_LIMITS.PROVIDER,
                         DatabaseClock.NOW,
                         PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL,
-                        PROVIDER_CONTROLS.CALLS_PER_SECOND.coerce(Double.class),
+                        PROVIDER_CONTROLS.REQUESTS_PER_SECOND.coerce(Double.class),
                         DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false),
                         DSL.coalesce(PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW), false))
                 .from(PROVIDER_RATE_LIMITS)
@@ -277,7 +277,7 @@ public final class Admissions {
         List<Work> run() {
             double heldPermits = balances.balanceOf(name);
             double perSecond = Objects.requireNonNullElse(
-                    limit.perSecond(), provider.account.contract().httpLimits().callsPerSecond());
+                    limit.perSecond(), provider.account.contract().httpLimits().requestsPerSecond());
             double reserve = RESERVE_SECONDS * perSecond;
             TokenBucket shared = TokenBucket.restore(perSecond, limit.paidUntil(), limit.now());
             Selection selection = new Selection(shared.minus(-heldPermits));
@@ -406,7 +406,7 @@ public final class Admissions {
         private List<Work> lockDueRefunds(DSLContext sql, WorkQueue queue, int size) {
             return sql.select(
                             REFUND_JOBS.ID,
-                            REFUND_JOBS.SCOPE,
+                            REFUND_JOBS.CALLER,
                             REFUND_JOBS.OPERATION_KEY,
                             REFUND_JOBS.PAYMENT_ID,
                             REFUND_JOBS.AMOUNT_MINOR,
@@ -452,22 +452,22 @@ public final class Admissions {
             SortOrder order = provider.newestLookUpsFirst ? SortOrder.DESC : SortOrder.ASC;
             List<String> busy = List.copyOf(provider.subjectsInFlight);
             Field<String> slash = DSL.inline("/");
-            var outflows = DSL.select(OUTFLOWS.ID, OUTFLOWS.SCOPE, OUTFLOWS.PAYMENT_ID, OUTFLOWS.NEXT_LOOK_UP_AT)
+            var outflows = DSL.select(OUTFLOWS.ID, OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID, OUTFLOWS.NEXT_LOOK_UP_AT)
                     .from(OUTFLOWS.forceIndex("ix_outflows_due"))
                     .where(OUTFLOWS.PROVIDER.eq(name), OUTFLOWS.PROVIDER_ACCOUNT.eq(queue.account()))
                     .and(OUTFLOWS.NEXT_LOOK_UP_AT.le(limit.now()))
                     .and(DSL.field(
                                     "COALESCE({0}, {1})",
-                                    String.class, DSL.concat(OUTFLOWS.SCOPE, slash, OUTFLOWS.PAYMENT_ID), OUTFLOWS.ID)
+                                    String.class, DSL.concat(OUTFLOWS.CALLER, slash, OUTFLOWS.PAYMENT_ID), OUTFLOWS.ID)
                             .notIn(busy))
                     .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.sort(order))
                     .limit(size);
             var reads = DSL.select(
-                            DSL.inline(null, OUTFLOWS.ID), PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID, PAYMENTS.READ_DUE_AT)
+                            DSL.inline(null, OUTFLOWS.ID), PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID, PAYMENTS.READ_DUE_AT)
                     .from(PAYMENTS.forceIndex("ix_payments_read_due"))
                     .where(PAYMENTS.PROVIDER.eq(name), PAYMENTS.PROVIDER_ACCOUNT.eq(queue.account()))
                     .and(PAYMENTS.READ_DUE_AT.le(limit.now()))
-                    .and(DSL.concat(PAYMENTS.SCOPE, slash, PAYMENTS.PAYMENT_ID).notIn(busy))
+                    .and(DSL.concat(PAYMENTS.CALLER, slash, PAYMENTS.PAYMENT_ID).notIn(busy))
                     .orderBy(PAYMENTS.READ_DUE_AT.sort(order))
                     .limit(size);
             Map<String, Work> firstOfEach = new LinkedHashMap<>();

@@ -2,7 +2,7 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -157,18 +157,18 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /** Stores the reply for a refund that the database has lost, as a hint about its payment. Returns the observation's id. */
-    static long storeOrphan(DSLContext sql, String account, CallOrder order, CallResult result) {
-        var origin = new Origin(order.provider(), account, source(result), Origin.Grade.HINT, true);
-        ReportedRefund reported = ReportedRefund.of(result.outcome(), order.amount());
+    static long storeOrphan(DSLContext sql, String account, SendRequest send, CallResult result) {
+        var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
+        ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
         if (reported != null) {
             var placed = new ReportedRefund(
-                    reported.providerRefundId(), List.of(order.providerPaymentId()), reported.amount(), reported.status());
+                    reported.providerRefundId(), List.of(send.providerPaymentId()), reported.amount(), reported.status());
             EvidenceApplier.applyReport(sql, null, placed, origin, result.outcome());
         }
         return appendReply(
                 sql,
                 origin,
-                new ObservationLog.RefundReference(null, null, order.providerKey().value(), null),
+                new ObservationLog.RefundReference(null, null, send.providerKey().value(), null),
                 result);
     }
 

@@ -23,7 +23,7 @@ public final class CancelRule {
     /** Closes the refund as cancelled. Check {@link #canCancel} first. */
     public static void cancel(LockedRefund refund) {
         boolean isWithBatch = refund.history().batchGate() == BatchGate.CANCELLED;
-        String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getScope();
+        String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller();
         Transitions.apply(refund, TransitionCause.CANCELLED, actor, "no send was begun");
     }
 

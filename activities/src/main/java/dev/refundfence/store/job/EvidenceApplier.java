@@ -218,7 +218,7 @@ public final class EvidenceApplier {
         if (refund.outflows().stream()
                 .anyMatch(own -> own.reference().equals(row.getProviderRefundId())
                         && own.status().proven() == null)) {
-            row.setProviderRefundId(ParsedRefund.localId(refund.order().providerKey()));
+            row.setProviderRefundId(ParsedRefund.localId(refund.sendRequest().providerKey()));
         }
     }
 

@@ -2,7 +2,7 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.core.Truncate;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -84,7 +84,7 @@ public final class FencedCalls {
             NextAction kind,
             PaymentRead read,
             long readVersion,
-            Function<CallOrder, @Nullable String> request) {
+            Function<SendRequest, @Nullable String> request) {
         BeginAnswer answer = transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, fence);
             if (refund == null) {
@@ -136,7 +136,7 @@ public final class FencedCalls {
         long refused = refund.history().claims().stream()
                 .filter(claim -> claim.call().isDeclined())
                 .count();
-        return new Begun(refund.order(), new SendContext(refund.now(), (int) refused));
+        return new Begun(refund.sendRequest(), new SendContext(refund.now(), (int) refused));
     }
 
     /**
@@ -162,10 +162,10 @@ public final class FencedCalls {
 
     /** The first send stores its request, and later sends repeat it byte for byte. */
     private @Nullable Refused prepareSend(
-            LockedRefund refund, PaymentRead read, Function<CallOrder, @Nullable String> request) {
+            LockedRefund refund, PaymentRead read, Function<SendRequest, @Nullable String> request) {
         String text;
         try {
-            text = request.apply(refund.order());
+            text = request.apply(refund.sendRequest());
         } catch (IllegalArgumentException e) {
             LOG.error("job {} cannot be sent: {}", refund.row.getId(), e.getMessage());
             return new Refused(StopReason.REQUEST_CANNOT_BE_RENDERED);
@@ -223,13 +223,13 @@ public final class FencedCalls {
     /**
      * Stores the reply for a refund that a failover has lost. It is matched to the refund if the caller repeats its request. Idempotent.
      */
-    public void storeOrphan(CallOrder order, CallResult result) {
+    public void storeOrphan(SendRequest send, CallResult result) {
         if (result.reply() == null) {
             return;
         }
-        String account = Objects.requireNonNull(accounts.apply(order.provider()));
+        String account = Objects.requireNonNull(accounts.apply(send.provider()));
         try {
-            transactions.write(sql -> CallResults.storeOrphan(sql, account, order, result));
+            transactions.write(sql -> CallResults.storeOrphan(sql, account, send, result));
         } catch (DuplicateKeyException duplicate) {
             LOG.debug("the call result of {} was already stored", result.key());
         }

@@ -147,7 +147,7 @@ public final class FencedWrites {
             Set<String> refuted = refund.sql
                     .select(OUTFLOWS.REFERENCE)
                     .from(OUTFLOWS)
-                    .where(Outflows.ofPayment(refund.row.getScope(), refund.row.getPaymentId()))
+                    .where(Outflows.ofPayment(refund.row.getCaller(), refund.row.getPaymentId()))
                     .and(OUTFLOWS.STATE.eq(Outflow.State.REVERSED.word()))
                     .fetchSet(OUTFLOWS.REFERENCE);
             observations = observations.stream()

@@ -62,7 +62,7 @@ public final class Holds {
         // No field can contain a NUL, so different refunds give different text.
         return Sha256.hex(String.join(
                 "\0",
-                row.getScope(),
+                row.getCaller(),
                 row.getOperationKey(),
                 row.getPaymentId(),
                 row.getProvider(),
@@ -94,7 +94,7 @@ public final class Holds {
             return;
         }
         ReviewResolutionsRecord row = payment.sql.newRecord(REVIEW_RESOLUTIONS);
-        row.setScope(refund.getScope());
+        row.setCaller(refund.getCaller());
         row.setPaymentId(refund.getPaymentId());
         row.setJobId(refund.getId());
         row.setAttempt(refund.getAttempt());
@@ -106,7 +106,7 @@ public final class Holds {
         row.setEvidence("payment " + providerPaymentId + " at " + refund.getProvider() + ", account "
                 + refund.getProviderAccount());
         row.setReason(Objects.requireNonNullElse(refund.getReason(), ""));
-        row.setProposedBy(Objects.requireNonNullElse(refund.getRequestedBy(), "caller " + refund.getScope()));
+        row.setProposedBy(Objects.requireNonNullElse(refund.getRequestedBy(), "caller " + refund.getCaller()));
         row.setProposedAt(refund.getCreatedAt());
         row.insert();
     }
@@ -170,7 +170,7 @@ public final class Holds {
         sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
                 .where(
-                        REFUND_JOBS.SCOPE.eq(payment.row.getScope()),
+                        REFUND_JOBS.CALLER.eq(payment.row.getCaller()),
                         REFUND_JOBS.PAYMENT_ID.eq(payment.row.getPaymentId()))
                 .and(REFUND_JOBS.STATE.eq(RefundState.READY.word()))
                 .and(Disputes.isDisputed(payment.row) ? DSL.noCondition() : REFUND_JOBS.NEXT_RUN_AT.isNull())

@@ -9,10 +9,10 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.core.Caller;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -40,8 +40,8 @@ public final class Jobs {
 
     public static Condition hasKey(RefundKey key) {
         return REFUND_JOBS
-                .SCOPE
-                .eq(key.scope().value())
+                .CALLER
+                .eq(key.caller().value())
                 .and(REFUND_JOBS.OPERATION_KEY.eq(key.operationKey().value()));
     }
 
@@ -50,13 +50,13 @@ public final class Jobs {
     }
 
     /** The caller's refunds under any of these operation keys, by key. */
-    public static Map<String, RefundJobsRecord> findAll(DSLContext sql, String scope, List<String> keys) {
+    public static Map<String, RefundJobsRecord> findAll(DSLContext sql, String caller, List<String> keys) {
         Map<String, RefundJobsRecord> found = new HashMap<>();
         if (!keys.isEmpty()) {
             String text = "SELECT " + PlainSql.columns(REFUND_JOBS)
-                    + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_scope_operation_key)"
-                    + " WHERE scope = ? AND operation_key IN (" + PlainSql.parameters(keys.size()) + ")";
-            Object[] values = Stream.concat(Stream.of(scope), keys.stream()).toArray();
+                    + " FROM refund_jobs FORCE INDEX (uk_refund_jobs_caller_operation_key)"
+                    + " WHERE caller = ? AND operation_key IN (" + PlainSql.parameters(keys.size()) + ")";
+            Object[] values = Stream.concat(Stream.of(caller), keys.stream()).toArray();
             PlainSql.list(sql, text, row -> PlainSql.fill(new RefundJobsRecord(), row, 0), values)
                     .forEach(row -> found.put(row.getOperationKey(), row));
         }
@@ -73,7 +73,7 @@ public final class Jobs {
     }
 
     public static RefundKey key(RefundJobsRecord row) {
-        return new RefundKey(new Scope(row.getScope()), new OperationKey(row.getOperationKey()));
+        return new RefundKey(new Caller(row.getCaller()), new OperationKey(row.getOperationKey()));
     }
 
     public static Money amount(RefundJobsRecord row) {
@@ -81,12 +81,12 @@ public final class Jobs {
     }
 
     /** The refund's request without reason and metadata, which must not reach Temporal. */
-    public static RefundRequest request(RefundJobsRecord row) {
-        return new RefundRequest(key(row), row.getPaymentId(), amount(row), RefundRequest.Extras.NONE);
+    public static ValidRefundRequest request(RefundJobsRecord row) {
+        return new ValidRefundRequest(key(row), row.getPaymentId(), amount(row), ValidRefundRequest.Extras.NONE);
     }
 
-    public static CallOrder order(RefundJobsRecord row, String providerPaymentId) {
-        return new CallOrder(
+    public static SendRequest sendRequest(RefundJobsRecord row, String providerPaymentId) {
+        return new SendRequest(
                 key(row),
                 row.getProvider(),
                 new ProviderKey(row.getProviderKey()),
@@ -95,7 +95,7 @@ public final class Jobs {
                 row.getProviderRefundId(),
                 row.getSentRequest(),
                 row.getCreatedAt(),
-                new CallOrder.ShopFields(
+                new SendRequest.CallerFields(
                         row.getPaymentId(),
                         row.getRequestedBy() == null ? Objects.requireNonNullElse(row.getReason(), "") : "",
                         metadata(row.getOperationKey(), row.getMetadata())));

@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Worded;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
@@ -35,11 +35,11 @@ public final class LockedRefund {
     // The derived table finds the refund without a lock. The joins then lock the payment first, and the refund second.
     private static final String LOCK_SQL =
             "SELECT STRAIGHT_JOIN " + LockedPayment.COLUMNS + ", " + PlainSql.columns(REFUND_JOBS)
-                    + " FROM (SELECT id, scope, payment_id FROM refund_jobs WHERE %s LIMIT 1) found"
-                    + " JOIN payments ON payments.scope = found.scope AND payments.payment_id = found.payment_id"
+                    + " FROM (SELECT id, caller, payment_id FROM refund_jobs WHERE %s LIMIT 1) found"
+                    + " JOIN payments ON payments.caller = found.caller AND payments.payment_id = found.payment_id"
                     + " JOIN refund_jobs ON refund_jobs.id = found.id%s FOR UPDATE";
     private static final String JOIN_PAYMENT =
-            " JOIN payments ON payments.scope = refund_jobs.scope AND payments.payment_id = refund_jobs.payment_id";
+            " JOIN payments ON payments.caller = refund_jobs.caller AND payments.payment_id = refund_jobs.payment_id";
     private static final String JOIN_CLAIM = " JOIN refund_attempts ON refund_attempts.job_id = refund_jobs.id"
             + " AND refund_attempts.claim_id = refund_jobs.claim_id";
 
@@ -66,8 +66,8 @@ public final class LockedRefund {
     public static @Nullable LockedRefund lock(DSLContext sql, RefundKey key) {
         return lock(
                 sql,
-                "scope = ? AND operation_key = ?",
-                List.of(key.scope().value(), key.operationKey().value()),
+                "caller = ? AND operation_key = ?",
+                List.of(key.caller().value(), key.operationKey().value()),
                 null);
     }
 
@@ -102,7 +102,7 @@ public final class LockedRefund {
         if (!LockedPayment.noteLockAndMayWait(sql)) {
             PlainSql.query(
                     sql,
-                    "SELECT scope, payment_id FROM refund_jobs WHERE " + where,
+                    "SELECT caller, payment_id FROM refund_jobs WHERE " + where,
                     found -> LockedPayment.lockExisting(sql, found.getString(1), found.getString(2)),
                     keyValues.toArray());
         }
@@ -172,8 +172,8 @@ public final class LockedRefund {
                 : new Fence(row.getId(), new Attempt(row.getAttempt()), UUID.fromString(row.getClaimId()));
     }
 
-    public CallOrder order() {
-        return Jobs.order(row, payment.row.getProviderPaymentId());
+    public SendRequest sendRequest() {
+        return Jobs.sendRequest(row, payment.row.getProviderPaymentId());
     }
 
     /** Ends the current claim, if any. {@link #update} must follow. */

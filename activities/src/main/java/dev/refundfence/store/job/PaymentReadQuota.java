@@ -22,9 +22,9 @@ public record PaymentReadQuota(Transactions transactions) {
      * Reserves the requests of one read, and returns how long to wait before making them. Empty, and nothing is reserved, if that would be
      * longer than {@code longestWait}.
      *
-     * @param callsPerSecond the provider's whole rate limit
+     * @param requestsPerSecond the provider's whole rate limit
      */
-    public Optional<Duration> reserve(String provider, double callsPerSecond, int requests, Duration longestWait) {
+    public Optional<Duration> reserve(String provider, double requestsPerSecond, int requests, Duration longestWait) {
         String name = provider + "/reads";
         return transactions.writeHousekeeping(sql -> {
             // The update changes nothing, but takes the exclusive lock.
@@ -34,7 +34,7 @@ public record PaymentReadQuota(Transactions transactions) {
                     name);
             var row = sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
             Instant now = DatabaseClock.read(sql);
-            TokenBucket bucket = TokenBucket.restore(SHARE * callsPerSecond, row.getPermitsUsedUntil(), now);
+            TokenBucket bucket = TokenBucket.restore(SHARE * requestsPerSecond, row.getPermitsUsedUntil(), now);
             Duration wait = DatabaseClock.timeLeft(now, bucket.permitsUsedUntil(now));
             boolean fits = wait.compareTo(longestWait) <= 0;
             row.setPermitsUsedUntil(bucket.minus(fits ? requests : 0).permitsUsedUntil(now));

@@ -76,18 +76,18 @@ public record RefundHistory(
     private static final String QUERY = "SELECT " + LostCommits.COLUMNS + BatchGate.SQL + " AS batch,\n" + """
             UTC_TIMESTAMP(6) AS db_now,
                 EXISTS (SELECT 1 FROM refund_jobs j FORCE INDEX (ix_refund_jobs_payment)
-                    WHERE j.scope = p.scope AND j.payment_id = p.payment_id AND j.summed = FALSE AND j.id <> ?) AS other_refunds,
+                    WHERE j.caller = p.caller AND j.payment_id = p.payment_id AND j.summed = FALSE AND j.id <> ?) AS other_refunds,
                 EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_payment)
-                    WHERE f.scope = p.scope AND f.payment_id = p.payment_id AND (f.job_id = ? OR f.job_id IS NULL)) AS outflows,
+                    WHERE f.caller = p.caller AND f.payment_id = p.payment_id AND (f.job_id = ? OR f.job_id IS NULL)) AS outflows,
                 EXISTS (SELECT 1 FROM outflows f FORCE INDEX (ix_outflows_provider_payment)
-                    WHERE f.provider_payment_id IS NULL AND f.scope IS NULL AND (f.amount_minor = ? OR f.amount_minor IS NULL)
+                    WHERE f.provider_payment_id IS NULL AND f.caller IS NULL AND (f.amount_minor = ? OR f.amount_minor IS NULL)
                         AND f.state = 'reported' AND f.provider = p.provider AND f.provider_account = p.provider_account
                         AND f.next_look_up_at IS NOT NULL) AS unplaced,
                 COALESCE(GREATEST(s.changed_at, b.changed_at), s.changed_at, b.changed_at) AS changed_at, s.locked_until,
                 IF(s.sends_paused, COALESCE(s.pause_reason, 'sends_paused'), NULL) AS pause,
                 a.attempt, a.claim_id, a.kind, a.claimed_at, a.called_at, a.stop_reason, a.detail, a.retry_after_ms,
                 a.outcome AS call_outcome, a.refunded_minor, a.ended_as, o.id, o.dedup_key, o.kind AS source, o.attempt AS reply_to, o.outcome, o.provider_refund_id, o.detail AS words,
-                o.provider_key, o.review_reason, o.replayed, o.verified, u.since
+                o.provider_key, o.review_reason, o.replayed, o.is_proof, u.since
             FROM payments p
             LEFT JOIN provider_controls s ON s.provider = p.provider
             LEFT JOIN database_identity i ON i.id = 1
@@ -99,7 +99,7 @@ public record RefundHistory(
             LEFT JOIN refund_attempts a ON a.job_id = k.job_id AND a.attempt = k.attempt
             LEFT JOIN provider_observations o ON o.id = k.observation
             LEFT JOIN unread_evidence u ON u.job_id = k.job_id AND u.observation_id = k.observation
-            WHERE p.scope = ? AND p.payment_id = ?""";
+            WHERE p.caller = ? AND p.payment_id = ?""";
 
     /** A row of {@code refund_attempts}. {@code hasTotal}: whether the claim has stored the payment's refunded total. */
     record Claim(
@@ -134,7 +134,7 @@ public record RefundHistory(
         Witnesses witnesses = Transactions.of(sql).witnesses();
         List<Object> values = new ArrayList<>(witnesses.presenceParameters());
         long batchId = Objects.requireNonNullElse(job.getBatchId(), 0L);
-        values.addAll(List.of(id, id, job.getAmountMinor(), batchId, id, id, id, job.getScope(), job.getPaymentId()));
+        values.addAll(List.of(id, id, job.getAmountMinor(), batchId, id, id, id, job.getCaller(), job.getPaymentId()));
         RefundHistory history = PlainSql.query(sql, QUERY, rows -> fromRows(rows, witnesses, job), values.toArray());
         if (history == null) {
             throw new IllegalStateException(
@@ -214,7 +214,7 @@ public record RefundHistory(
                         row.getString("review_reason"),
                         row.getBoolean("replayed")),
                 row.getString("provider_refund_id"),
-                row.getBoolean("verified"));
+                row.getBoolean("is_proof"));
     }
 
     /** Why the refund's next send is paused, by its provider's controls or by its batch; null if it is not. */

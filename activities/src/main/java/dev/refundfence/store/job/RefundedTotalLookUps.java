@@ -55,7 +55,7 @@ final class RefundedTotalLookUps {
                 capturedMinor,
                 DifferenceRules.unknownRefunds(total, books),
                 stored != null && isOnlyRefunder(refund, stored, contract.account(), books));
-        String localId = ParsedRefund.localId(refund.order().providerKey());
+        String localId = ParsedRefund.localId(refund.sendRequest().providerKey());
         ProviderOutcome outcome = stored == null
                 ? outcomeWithoutRecordedSend(refund, total, books)
                 : DifferenceRules.inferOutcome(describeSend(refund, stored, contract, localId), read);

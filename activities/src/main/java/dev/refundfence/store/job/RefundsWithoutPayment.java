@@ -24,7 +24,7 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
                 sql,
                 Outflows.ofAccount(job.getProvider(), job.getProviderAccount(), Outflow.Kind.REFUND)
                         .and(OUTFLOWS.PROVIDER_PAYMENT_ID.isNull())
-                        .and(OUTFLOWS.SCOPE.isNull())
+                        .and(OUTFLOWS.CALLER.isNull())
                         .and(OUTFLOWS.STATE.eq(Outflow.State.REPORTED.word()))
                         .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull()));
     }

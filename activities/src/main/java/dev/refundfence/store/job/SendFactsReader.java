@@ -98,6 +98,6 @@ final class SendFactsReader {
     static PaymentQuery paymentQuery(LockedRefund refund, SendFacts.RefundWithoutPayment unplaced) {
         Long known = unplaced == SendFacts.RefundWithoutPayment.NONE ? refund.books().refundedAtProvider() : null;
         return PaymentTables.toPayment(refund.payment.row)
-                .query(refund.row.getAmountMinor(), refund.order().providerKey(), known);
+                .query(refund.row.getAmountMinor(), refund.sendRequest().providerKey(), known);
     }
 }

@@ -57,7 +57,7 @@ public final class Transitions {
         List<@Nullable Object> values = new ArrayList<>();
         String text = "INSERT INTO refund_jobs" + PlainSql.assignments(values, row);
         row.setId(PlainSql.insert(sql, text, values.toArray()));
-        String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getScope());
+        String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getCaller());
         appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * One of the dispatcher's queues: the refunds of one caller or batch in one {@link Lane} of a merchant account. Each account also has one
  * queue for its look-ups of outflows and reads of payments.
  *
- * @param scope the caller; empty for outflows
+ * @param caller the caller's name; empty for outflows
  * @param batchId 0 unless it is a batch's own queue
  * @param firstDueAt when its first entry is due, by the database's clock
  * @param trialUntil null unless the batch is trying its first refunds; those that became due later wait for the result
@@ -28,16 +28,16 @@ public record WorkQueue(
         String provider,
         String account,
         Lane lane,
-        String scope,
+        String caller,
         long batchId,
         Instant firstDueAt,
         @Nullable Instant trialUntil) {
 
     // Each group costs one step in its index, however long the queue is.
     private static final String QUEUE_HEADS_SQL = """
-            SELECT q.provider, q.provider_account, q.lane, q.scope, q.queue_batch_id, q.due_at, b.trial_until FROM (
-                SELECT provider, provider_account, lane, scope, queue_batch_id, MIN(due_at) AS due_at
-                FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, scope, queue_batch_id
+            SELECT q.provider, q.provider_account, q.lane, q.caller, q.queue_batch_id, q.due_at, b.trial_until FROM (
+                SELECT provider, provider_account, lane, caller, queue_batch_id, MIN(due_at) AS due_at
+                FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, caller, queue_batch_id
             ) q LEFT JOIN batches b ON b.id = q.queue_batch_id LEFT JOIN database_identity i ON i.id = 1
             WHERE (b.trial_until IS NULL OR q.due_at <= b.trial_until) AND (b.cancelled_lines = b.line_count OR 'open' =
             """ + BatchGate.SQL + """
@@ -59,7 +59,7 @@ public record WorkQueue(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.PROVIDER_ACCOUNT,
                         REFUND_JOBS.LANE.convertFrom(word -> Worded.parse(Lane.class, word)),
-                        REFUND_JOBS.SCOPE,
+                        REFUND_JOBS.CALLER,
                         REFUND_JOBS.QUEUE_BATCH_ID,
                         REFUND_JOBS.DUE_AT,
                         BATCHES.TRIAL_UNTIL)
@@ -76,18 +76,18 @@ public record WorkQueue(
                 REFUND_JOBS.PROVIDER.eq(provider),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
                 REFUND_JOBS.LANE.eq(lane.word()),
-                REFUND_JOBS.SCOPE.eq(scope),
+                REFUND_JOBS.CALLER.eq(caller),
                 REFUND_JOBS.QUEUE_BATCH_ID.eq(batchId),
                 trialUntil == null ? DSL.noCondition() : REFUND_JOBS.DUE_AT.le(trialUntil));
     }
 
     public boolean isOutflowQueue() {
-        return scope.isEmpty();
+        return caller.isEmpty();
     }
 
     /** Chooses whose turn it is: among lanes by smooth weighted round-robin, and within a lane by plain round-robin. Not thread-safe. */
     static final class RoundRobin {
-        private static final Comparator<WorkQueue> BY_CALLER = Comparator.comparing(WorkQueue::scope)
+        private static final Comparator<WorkQueue> BY_CALLER = Comparator.comparing(WorkQueue::caller)
                 .thenComparing(WorkQueue::account)
                 .thenComparingLong(WorkQueue::batchId);
 

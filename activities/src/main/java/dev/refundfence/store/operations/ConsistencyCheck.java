@@ -48,7 +48,7 @@ public record ConsistencyCheck(Transactions transactions) {
         List<Inconsistency> found = new ArrayList<>();
         List<PaymentsRecord> page = comparePage("", "", found);
         while (!page.isEmpty()) {
-            page = comparePage(page.getLast().getScope(), page.getLast().getPaymentId(), found);
+            page = comparePage(page.getLast().getCaller(), page.getLast().getPaymentId(), found);
         }
         found.addAll(transactions.read(ConsistencyCheck::outflowsWithoutRefund));
         found.addAll(transactions.read(ConsistencyCheck::refundsWithoutPayment));
@@ -68,19 +68,19 @@ public record ConsistencyCheck(Transactions transactions) {
     }
 
     /** Adds the differences of the next payments to {@code found}, and returns those payments. */
-    private List<PaymentsRecord> comparePage(String afterScope, String afterPaymentId, List<Inconsistency> found) {
+    private List<PaymentsRecord> comparePage(String afterCaller, String afterPaymentId, List<Inconsistency> found) {
         return transactions.read(sql -> {
             // One snapshot for the page. This applies to this transaction only, and must precede its first read.
             sql.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
             Result<PaymentsRecord> page = sql.selectFrom(PAYMENTS)
-                    .orderBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
-                    .seek(afterScope, afterPaymentId)
+                    .orderBy(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID)
+                    .seek(afterCaller, afterPaymentId)
                     .limit(PAGE)
                     .fetch();
-            page.intoGroups(PAYMENTS.SCOPE).forEach((scope, payments) -> {
-                Map<String, PaymentBooks> books = PaymentTables.readBooks(sql, scope, payments);
+            page.intoGroups(PAYMENTS.CALLER).forEach((caller, payments) -> {
+                Map<String, PaymentBooks> books = PaymentTables.readBooks(sql, caller, payments);
                 Map<String, List<CasesRecord>> cases = sql.fetch(
-                                CASES, CASES.SCOPE.eq(scope), CASES.PAYMENT_ID.in(books.keySet()))
+                                CASES, CASES.CALLER.eq(caller), CASES.PAYMENT_ID.in(books.keySet()))
                         .intoGroups(CASES.PAYMENT_ID, row -> row);
                 for (PaymentsRecord payment : payments) {
                     String id = payment.getPaymentId();
@@ -93,7 +93,7 @@ public record ConsistencyCheck(Transactions transactions) {
     }
 
     private static List<Inconsistency> compare(PaymentsRecord stored, PaymentBooks books, List<CasesRecord> cases) {
-        String where = "payment " + stored.getScope() + "/" + stored.getPaymentId();
+        String where = "payment " + stored.getCaller() + "/" + stored.getPaymentId();
         PaymentsRecord right = stored.original();
         PaymentTables.setBalance(right, books);
         List<Inconsistency> found = new ArrayList<>();
@@ -126,7 +126,7 @@ public record ConsistencyCheck(Transactions transactions) {
                 .leftJoin(REFUND_JOBS)
                 .on(
                         REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID),
-                        REFUND_JOBS.SCOPE.eq(OUTFLOWS.SCOPE),
+                        REFUND_JOBS.CALLER.eq(OUTFLOWS.CALLER),
                         REFUND_JOBS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
                 .where(OUTFLOWS.JOB_ID.isNotNull())
                 .and(REFUND_JOBS.ID.isNull().or(OUTFLOWS.BOOKED_AT.isNotNull().and(REFUND_JOBS.MOVED_MINOR.isNull())))
@@ -134,11 +134,11 @@ public record ConsistencyCheck(Transactions transactions) {
     }
 
     private static List<Inconsistency> refundsWithoutPayment(DSLContext sql) {
-        return sql.select(REFUND_JOBS.SCOPE, REFUND_JOBS.OPERATION_KEY)
+        return sql.select(REFUND_JOBS.CALLER, REFUND_JOBS.OPERATION_KEY)
                 .from(REFUND_JOBS)
                 .whereNotExists(DSL.selectOne()
                         .from(PAYMENTS)
-                        .where(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE))
+                        .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER))
                         .and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
                 .fetch(row ->
                         new Inconsistency("number of payments", "refund " + row.value1() + "/" + row.value2(), 1, 0));

@@ -93,7 +93,7 @@ final class DatabaseIdentityRow {
         if (!row.getUnadopted()) {
             return State.INTACT;
         }
-        return row.getSilentSince() == null ? State.UNADOPTED : State.RESTORE_SUSPECTED;
+        return row.getHeartbeatGapFrom() == null ? State.UNADOPTED : State.RESTORE_SUSPECTED;
     }
 
     /**
@@ -163,7 +163,7 @@ final class DatabaseIdentityRow {
                         DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),
                         DSL.max(HEARTBEATS.CHECKED_AT)))
                 .from(HEARTBEATS));
-        recordLossFrom(row.getSilentSince() == null ? from : row.getCheckedUntil());
+        recordLossFrom(row.getHeartbeatGapFrom() == null ? from : row.getCheckedUntil());
         recordOldLeaseEnd(lease);
     }
 
@@ -182,8 +182,8 @@ final class DatabaseIdentityRow {
     }
 
     private void closeQuestion() {
-        row.setSilentSince(null);
-        row.setSilentUntil(null);
+        row.setHeartbeatGapFrom(null);
+        row.setHeartbeatGapUntil(null);
         row.setCheckedUntil(null);
     }
 
@@ -194,9 +194,9 @@ final class DatabaseIdentityRow {
     void recordHeartbeatGap(Instant since) {
         Instant now = DatabaseClock.read(sql).truncatedTo(ChronoUnit.SECONDS);
         row.setUnadopted(true);
-        row.setSilentUntil(now);
-        if (row.getSilentSince() == null) {
-            row.setSilentSince(since.isBefore(now) ? since.truncatedTo(ChronoUnit.SECONDS) : now);
+        row.setHeartbeatGapUntil(now);
+        if (row.getHeartbeatGapFrom() == null) {
+            row.setHeartbeatGapFrom(since.isBefore(now) ? since.truncatedTo(ChronoUnit.SECONDS) : now);
             row.setCheckedUntil(
                     sql.fetchValue(DSL.select(DSL.max(HEARTBEATS.CHECKED_AT)).from(HEARTBEATS)));
         }
@@ -216,7 +216,7 @@ final class DatabaseIdentityRow {
     /** Accepts this server in a new epoch. Every open refund is then in doubt: treated as if it may have been sent. */
     void adopt(long epoch, FailoverMonitor.Settings settings) {
         if (state() == State.RESTORE_SUSPECTED) {
-            row.setCancelsLostUntil(row.getSilentUntil().plus(settings.lease()));
+            row.setCancelsLostUntil(row.getHeartbeatGapUntil().plus(settings.lease()));
             recordLossFrom(row.getCheckedUntil());
         }
         Instant lostUntil = DatabaseClock.read(sql).plus(settings.lease()).plus(ProviderContract.MAX_START_DELAY);

@@ -378,8 +378,8 @@ public final class FailoverMonitor {
     /** The open question whether the database was restored, which stops all sends; null if there is none. */
     public @Nullable RestoreQuestion restoreQuestion() {
         return transactions
-                .read(sql -> sql.fetchOptional(DATABASE_IDENTITY, DATABASE_IDENTITY.SILENT_SINCE.isNotNull()))
-                .map(row -> new RestoreQuestion(row.getSilentSince(), row.getSilentUntil()))
+                .read(sql -> sql.fetchOptional(DATABASE_IDENTITY, DATABASE_IDENTITY.HEARTBEAT_GAP_FROM.isNotNull()))
+                .map(row -> new RestoreQuestion(row.getHeartbeatGapFrom(), row.getHeartbeatGapUntil()))
                 .orElse(null);
     }
 
@@ -408,10 +408,10 @@ public final class FailoverMonitor {
         boolean confirmed = check().state() == State.RESTORE_SUSPECTED
                 && transactions.run(sql -> {
                     DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
-                    if (!since.equals(identity.row.getSilentSince())) {
+                    if (!since.equals(identity.row.getHeartbeatGapFrom())) {
                         return TransactionResult.rollBack(false);
                     }
-                    String gap = "no heartbeat from " + since + " until " + identity.row.getSilentUntil();
+                    String gap = "no heartbeat from " + since + " until " + identity.row.getHeartbeatGapUntil();
                     return resume(
                             sql, identity, new Action(by.operator(), Kind.CONFIRM_NOT_RESTORED, null, gap, by.reason()), by);
                 });
@@ -455,7 +455,7 @@ public final class FailoverMonitor {
 
     private void requireTransfers(long known, boolean checked) {
         DatabaseIdentityRecord row = transactions.read(sql -> sql.fetchSingle(DATABASE_IDENTITY));
-        Instant lostFrom = row.getSilentSince() == null ? row.getLostFrom() : row.getCheckedUntil();
+        Instant lostFrom = row.getHeartbeatGapFrom() == null ? row.getLostFrom() : row.getCheckedUntil();
         long missing = known - transactions.read(DatabaseIdentityRow::countTransfers);
         if (missing > 0) {
             throw new TransfersLostException(missing, lostFrom);

@@ -71,10 +71,10 @@ record InstanceHeartbeats(
     }
 
     private Map<String, Instant> notCheckedSinceRestart() {
-        return silentSinceBefore(Instant.ofEpochSecond(serverStart));
+        return heartbeatGapFromBefore(Instant.ofEpochSecond(serverStart));
     }
 
-    private Map<String, Instant> silentSinceBefore(Instant time) {
+    private Map<String, Instant> heartbeatGapFromBefore(Instant time) {
         return others.entrySet().stream()
                 .filter(beat -> beat.getValue().isBefore(time))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -138,7 +138,7 @@ record InstanceHeartbeats(
      * locked rows are left for a later check.
      */
     void markSilentInstancesGone(DSLContext sql) {
-        Map<String, Instant> silent = silentSinceBefore(aLeaseAgo());
+        Map<String, Instant> silent = heartbeatGapFromBefore(aLeaseAgo());
         if (!allHaveChecked()) {
             silent.keySet().removeAll(notCheckedSinceRestart().keySet());
         }

@@ -59,20 +59,20 @@ public final class PersonalContent {
             // Every open refund reserves its amount.
             PAYMENTS.RESERVED_MINOR.gt(0L),
             PAYMENTS.DISPUTE_OPEN.isTrue(),
-            exists(List.of(CASES), isPayment(CASES.SCOPE, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
+            exists(List.of(CASES), isPayment(CASES.CALLER, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
             exists(
                     List.of(REFUND.forceIndex("ix_refund_jobs_payment")),
-                    isPayment(REFUND.SCOPE, REFUND.PAYMENT_ID),
+                    isPayment(REFUND.CALLER, REFUND.PAYMENT_ID),
                     REFUND.SUMMED.eq(false),
                     REFUND.WAITS_FOR.eq(WaitingRefunds.RETURNED)),
             // A proposal from before its refund's last claim can never be approved, and no list shows it.
             exists(
                     List.of(PROPOSAL.leftJoin(REFUND).on(REFUND.ID.eq(PROPOSAL.JOB_ID))),
-                    isPayment(PROPOSAL.SCOPE, PROPOSAL.PAYMENT_ID),
+                    isPayment(PROPOSAL.CALLER, PROPOSAL.PAYMENT_ID),
                     PROPOSAL.STATUS.eq(Resolutions.WAITING),
                     PROPOSAL.ATTEMPT.isNotDistinctFrom(REFUND.ATTEMPT)));
 
-    private static final Condition IS_REFUNDS_PAYMENT = isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID);
+    private static final Condition IS_REFUNDS_PAYMENT = isPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
 
     private static final List<ErasableTable> TABLES = List.of(
             new ErasableTable(REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), IS_REFUNDS_PAYMENT))),
@@ -91,14 +91,14 @@ public final class PersonalContent {
                                     OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)),
                             link(
                                     List.of(OUTFLOWS),
-                                    isPayment(OUTFLOWS.SCOPE, OUTFLOWS.PAYMENT_ID),
+                                    isPayment(OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID),
                                     OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))),
             new ErasableTable(
                     REVIEW_RESOLUTIONS,
                     REVIEW_RESOLUTIONS.PROVIDER.isNotNull().and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)),
-                    List.of(link(List.of(), isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
+                    List.of(link(List.of(), isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
             new ErasableTable(
                     OPERATOR_ACTIONS,
                     DSL.falseCondition(),
@@ -106,12 +106,12 @@ public final class PersonalContent {
                             // A repeated erasure must not erase the reason of the first.
                             link(
                                     List.of(),
-                                    isPayment(OPERATOR_ACTIONS.SCOPE, OPERATOR_ACTIONS.PAYMENT_ID),
+                                    isPayment(OPERATOR_ACTIONS.CALLER, OPERATOR_ACTIONS.PAYMENT_ID),
                                     OPERATOR_ACTIONS.ACTION.ne(Kind.ERASE_PAYMENT.word())),
                             link(
                                     List.of(REFUND_JOBS),
                                     IS_REFUNDS_PAYMENT,
-                                    REFUND_JOBS.SCOPE.eq(OPERATOR_ACTIONS.SCOPE),
+                                    REFUND_JOBS.CALLER.eq(OPERATOR_ACTIONS.CALLER),
                                     REFUND_JOBS.OPERATION_KEY.eq(OPERATOR_ACTIONS.OPERATION_KEY)))),
             new ErasableTable(
                     BATCH_LINES,
@@ -123,7 +123,7 @@ public final class PersonalContent {
                     List.of(
                             link(
                                     List.of(BATCHES, BATCH_VERDICTS),
-                                    isPayment(BATCHES.SCOPE, BATCH_VERDICTS.PAYMENT_ID),
+                                    isPayment(BATCHES.CALLER, BATCH_VERDICTS.PAYMENT_ID),
                                     BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
                                     BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
                                     BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)),
@@ -131,7 +131,7 @@ public final class PersonalContent {
                             link(
                                     List.of(REFUND_JOBS, BATCHES),
                                     IS_REFUNDS_PAYMENT,
-                                    BATCHES.SCOPE.eq(REFUND_JOBS.SCOPE),
+                                    BATCHES.CALLER.eq(REFUND_JOBS.CALLER),
                                     BATCHES.ID.eq(BATCH_LINES.BATCH_ID),
                                     REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))),
             new ErasableTable(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
@@ -160,11 +160,11 @@ public final class PersonalContent {
     }
 
     /** Erases all text about the payment and writes the audit log, in one transaction. Safe to repeat. */
-    public Answer erase(String scope, String paymentId, String operator, String reason) {
-        Condition isThisPayment = isPayment(DSL.val(scope), DSL.val(paymentId));
+    public Answer erase(String caller, String paymentId, String operator, String reason) {
+        Condition isThisPayment = isPayment(DSL.val(caller), DSL.val(paymentId));
         return transactions.run(sql -> {
             // The lock keeps new refunds and proposals out until the commit.
-            if (LockedPayment.lock(sql, scope, paymentId) == null) {
+            if (LockedPayment.lock(sql, caller, paymentId) == null) {
                 return TransactionResult.rollBack(new Answer.UnknownPayment());
             }
             if (sql.fetchExists(PAYMENTS, isThisPayment, PAYMENT_IS_IN_USE)) {
@@ -180,7 +180,7 @@ public final class PersonalContent {
                     rows += place.erase(sql, linked);
                 }
             }
-            var about = new ActionTarget(scope, null, paymentId, null);
+            var about = new ActionTarget(caller, null, paymentId, null);
             OperatorActions.record(sql, new Action(operator, Kind.ERASE_PAYMENT, about, null, reason));
             return TransactionResult.commit(new Answer.Erased(rows));
         });
@@ -261,8 +261,8 @@ public final class PersonalContent {
         return new Link(Stream.concat(Stream.of(PAYMENTS), via.stream()).toList(), DSL.and(on));
     }
 
-    private static Condition isPayment(Field<String> scope, Field<String> paymentId) {
-        return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
+    private static Condition isPayment(Field<String> caller, Field<String> paymentId) {
+        return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
     // EXISTS, written as a count so that the server uses the index. For EXISTS it may first read the whole table.

@@ -37,7 +37,7 @@ public record ProviderControls(Transactions transactions) {
      * @param provider its configured name
      * @param sendsPaused whether sends are paused; look-ups continue
      * @param pauseReason free text; null unless sends are paused
-     * @param callsPerSecond the rate limit set by an operator; null if the configured one applies
+     * @param requestsPerSecond the rate limit set by an operator; null if the configured one applies
      * @param changedBy who last paused or resumed sends, or else who made the first change; null if never changed
      * @param changedAt when that was. A resume must quote it, so that it lifts only the pause that was seen; null if
      *     never changed
@@ -46,7 +46,7 @@ public record ProviderControls(Transactions transactions) {
             String provider,
             boolean sendsPaused,
             @Nullable String pauseReason,
-            @Nullable Double callsPerSecond,
+            @Nullable Double requestsPerSecond,
             @Nullable String changedBy,
             @Nullable Instant changedAt) {
         static ProviderControl untouched(String provider) {
@@ -62,12 +62,12 @@ public record ProviderControls(Transactions transactions) {
          * A change of the controls.
          *
          * @param sendsPaused null leaves it unchanged
-         * @param callsPerSecond more than zero; null leaves it unchanged
+         * @param requestsPerSecond more than zero; null leaves it unchanged
          * @param seenChangedAt the {@code changedAt} that the operator saw; only a resume needs it
          */
         public record Change(
                 @Nullable Boolean sendsPaused,
-                @Nullable Double callsPerSecond,
+                @Nullable Double requestsPerSecond,
                 @Nullable Instant seenChangedAt) {
             public static final Change PAUSE = new Change(true, null, null);
 
@@ -115,11 +115,11 @@ public record ProviderControls(Transactions transactions) {
             record(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
             setPaused(sql, row, false, by);
         }
-        if (change.callsPerSecond() != null) {
-            BigDecimal rate = BigDecimal.valueOf(change.callsPerSecond());
-            String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " calls a second";
+        if (change.requestsPerSecond() != null) {
+            BigDecimal rate = BigDecimal.valueOf(change.requestsPerSecond());
+            String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " requests a second";
             record(sql, Kind.SET_RATE_LIMIT, detail, by);
-            row.setCallsPerSecond(rate);
+            row.setRequestsPerSecond(rate);
         }
         row.update();
         // Read again, because the column rounds the rate.
@@ -181,7 +181,7 @@ public record ProviderControls(Transactions transactions) {
         });
         // The runbook finds this line by its first word.
         LOG.error(
-                "locked_out: {} takes no call for {} minutes; lower its calls-per-second",
+                "locked_out: {} takes no call for {} minutes; lower its requests-per-second",
                 provider,
                 length.toMinutes());
     }

@@ -76,7 +76,7 @@ public record Standstills(
     // How many of a refund's newest claims are read: enough for two sends and the look-ups after each.
     private static final int CLAIMS_READ = 12;
     private static final Set<ReviewReason> OUTAGES =
-            Set.of(ReviewReason.PROVIDER_UNREACHABLE, ReviewReason.INTERNAL_FAULT);
+            Set.of(ReviewReason.PROVIDER_UNREACHABLE, ReviewReason.INTERNAL_ERROR);
 
     private static final List<String> OWN_CAUSES = Arrays.stream(StopReason.values())
             .filter(stop -> stop == StopReason.TURN_TAKEN

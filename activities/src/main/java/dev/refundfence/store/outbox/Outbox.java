@@ -2,7 +2,7 @@ package dev.refundfence.store.outbox;
 
 import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.schema.tables.OutboxEvents;
 import dev.refundfence.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -52,10 +52,10 @@ public final class Outbox {
      * Takes one caller's due events for delivery, the longest due first. No other sender gets them until {@code lease} has passed. Empty
      * only if none can be delivered now.
      */
-    public List<OutgoingEvent> takeDue(Scope scope, int atMost, Duration lease) {
+    public List<OutgoingEvent> takeDue(Caller caller, int atMost, Duration lease) {
         Optional<List<OutgoingEvent>> page;
         do {
-            page = transactions.writeHousekeeping(sql -> takePage(sql, scope, atMost, lease));
+            page = transactions.writeHousekeeping(sql -> takePage(sql, caller, atMost, lease));
         } while (page.isPresent() && page.get().isEmpty());
         return page.orElse(List.of());
     }
@@ -135,9 +135,9 @@ public final class Outbox {
     }
 
     /** Of one page of due events, takes those that are first in line for their refund, and postpones the rest. Absent if none is due. */
-    private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Scope scope, int atMost, Duration lease) {
+    private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Caller caller, int atMost, Duration lease) {
         List<OutboxEventsRecord> due = sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
-                .where(OUTBOX_EVENTS.SCOPE.eq(scope.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
+                .where(OUTBOX_EVENTS.CALLER.eq(caller.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
                 .orderBy(OUTBOX_EVENTS.NEXT_TRY_AT, OUTBOX_EVENTS.ID)
                 .limit(atMost)
                 .forUpdate()
@@ -177,7 +177,7 @@ public final class Outbox {
                 .straightJoin(earlier.forceIndex("ix_outbox_events_job"))
                 .on(earlier.JOB_ID.eq(OUTBOX_EVENTS.JOB_ID), earlier.ID.lt(OUTBOX_EVENTS.ID))
                 // An outflow can move to another caller's payment, and must not wait for its former receiver.
-                .and(earlier.SCOPE.eq(OUTBOX_EVENTS.SCOPE))
+                .and(earlier.CALLER.eq(OUTBOX_EVENTS.CALLER))
                 .where(OUTBOX_EVENTS.ID.in(ids(due)), earlier.NEXT_TRY_AT.isNotNull())
                 .groupBy(OUTBOX_EVENTS.ID)
                 .collect(Records.intoMap());

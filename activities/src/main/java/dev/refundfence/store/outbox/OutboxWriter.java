@@ -25,7 +25,7 @@ public final class OutboxWriter {
      * Writes an event about a refund. {@code moved}: the amount paid, which may differ from the requested one; null if nothing was paid.
      */
     public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
-        insert(sql, row.getScope(), row.getId(), type, payload(row, moved), row.getUpdatedAt());
+        insert(sql, row.getCaller(), row.getId(), type, payload(row, moved), row.getUpdatedAt());
     }
 
     /**
@@ -34,7 +34,7 @@ public final class OutboxWriter {
      */
     public static void publish(DSLContext sql, String type, OutflowsRecord row, Outflow.State state, Instant now) {
         ObjectNode money = JsonNodeFactory.instance.objectNode();
-        money.put("scope", row.getScope());
+        money.put("caller", row.getCaller());
         money.put("payment_id", row.getPaymentId());
         money.put("provider", row.getProvider());
         money.put("kind", row.getKind());
@@ -47,7 +47,7 @@ public final class OutboxWriter {
         money.put("updated_at", text(now));
         insert(
                 sql,
-                row.getScope(),
+                row.getCaller(),
                 -row.getId(),
                 type,
                 money.removeIf(JsonNode::isNull).toString(),
@@ -55,14 +55,14 @@ public final class OutboxWriter {
     }
 
     /** Writes an event about a batch. All batch events have the {@code job_id} 0, so each caller gets its own in order. */
-    public static void publishBatch(DSLContext sql, String type, String scope, ObjectNode batch, Instant now) {
-        insert(sql, scope, 0, type, batch.toString(), now);
+    public static void publishBatch(DSLContext sql, String type, String caller, ObjectNode batch, Instant now) {
+        insert(sql, caller, 0, type, batch.toString(), now);
     }
 
-    private static void insert(DSLContext sql, String scope, long jobId, String type, String payload, Instant at) {
+    private static void insert(DSLContext sql, String caller, long jobId, String type, String payload, Instant at) {
         var event = new OutboxEventsRecord();
         event.setEventId(UUID.randomUUID().toString());
-        event.setScope(scope);
+        event.setCaller(caller);
         event.setJobId(jobId);
         event.setType(type);
         event.setPayload(payload);
@@ -75,7 +75,7 @@ public final class OutboxWriter {
         boolean isOpen = row.getClosedAt() == null;
         ObjectNode refund = JsonNodeFactory.instance.objectNode();
         refund.put("operation_key", row.getOperationKey());
-        refund.put("scope", row.getScope());
+        refund.put("caller", row.getCaller());
         refund.put("payment_id", row.getPaymentId());
         refund.put("batch_id", row.getBatchId());
         refund.put("provider", row.getProvider());

@@ -34,7 +34,7 @@ public final class UndeliveredEvents {
      * @param id its row
      * @param eventId its webhook-id
      * @param type the event type
-     * @param scope the scope of its refund or payment
+     * @param caller the caller of its refund or payment
      * @param operationKey the operation key of its refund; for outside money, the reference; empty for a batch
      * @param happenedAt when the change was made
      * @param tries the number of tries since it was created or last redriven
@@ -46,7 +46,7 @@ public final class UndeliveredEvents {
             long id,
             String eventId,
             String type,
-            String scope,
+            String caller,
             String operationKey,
             Instant happenedAt,
             int tries,

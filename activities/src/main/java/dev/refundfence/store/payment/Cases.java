@@ -27,7 +27,7 @@ public final class Cases {
     /** The payment's stored cases, accepted ones too, the oldest first. */
     public static List<CasesRecord> findAll(DSLContext sql, PaymentsRecord payment) {
         return sql.selectFrom(CASES)
-                .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
+                .where(CASES.CALLER.eq(payment.getCaller()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
                 .orderBy(CASES.ID)
                 .fetch();
     }
@@ -40,7 +40,7 @@ public final class Cases {
     static void reopenAccepted(DSLContext sql, PaymentsRecord payment) {
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
-                .where(CASES.SCOPE.eq(payment.getScope()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
+                .where(CASES.CALLER.eq(payment.getCaller()), CASES.PAYMENT_ID.eq(payment.getPaymentId()))
                 .execute();
     }
 
@@ -81,7 +81,7 @@ public final class Cases {
         }
         missing.forEach((digest, open) -> {
             sql.insertInto(CASES)
-                    .set(CASES.SCOPE, payment.getScope())
+                    .set(CASES.CALLER, payment.getCaller())
                     .set(CASES.PAYMENT_ID, payment.getPaymentId())
                     .set(CASES.JOB_ID, open.refundId())
                     .set(CASES.OUTFLOW_ID, open.outflowId())
@@ -95,7 +95,7 @@ public final class Cases {
                     () -> LOG.warn(
                             "{}: payment {}/{} has a new case for operators",
                             open.reason().word(),
-                            payment.getScope(),
+                            payment.getCaller(),
                             payment.getPaymentId()));
         });
     }

@@ -111,7 +111,7 @@ public final class Disputes {
         PaymentsRecord row = payment.row;
         // A caller's dispute ids are unique only within a payment. Providers' ids have no colon, so they cannot
         // collide.
-        String reference = "caller:" + disputeId + "@" + row.getScope() + "/" + row.getPaymentId();
+        String reference = "caller:" + disputeId + "@" + row.getCaller() + "/" + row.getPaymentId();
         Origin origin = payment.origin(Outflow.Source.CALLER, Origin.Grade.LATEST_PROOF, false);
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference);
         Money booked = outflow.outflow().amount();
@@ -260,7 +260,7 @@ public final class Disputes {
         return DisputeReports.byDispute(sql, payment).stream().anyMatch(reports -> currentStatus(reports) == Status.WON)
                 || sql.fetchExists(
                         OUTFLOWS,
-                        Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
+                        Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
                         OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()),
                         OUTFLOWS.SOURCE.ne(Outflow.Source.CALLER.word()));
     }

@@ -1,6 +1,6 @@
 package dev.refundfence.store.payment;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.util.Optional;
 
@@ -10,5 +10,5 @@ public interface KnownPayments {
     Optional<StoredPayment> find(Payment.ProviderRef at);
 
     /** The payment with its current balance; empty if this caller has no such payment. */
-    Optional<StoredPayment> find(Scope scope, String paymentId);
+    Optional<StoredPayment> find(Caller caller, String paymentId);
 }

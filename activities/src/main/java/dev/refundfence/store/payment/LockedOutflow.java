@@ -79,7 +79,7 @@ public final class LockedOutflow {
     }
 
     private static @Nullable LockedPayment lockPayment(DSLContext sql, OutflowsRecord row) {
-        return row.getScope() == null ? null : LockedPayment.lockExisting(sql, row.getScope(), row.getPaymentId());
+        return row.getCaller() == null ? null : LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId());
     }
 
     /** Fast path for a succeeded refund: inserts its confirmed outflow in one statement. Returns false if that outflow exists already. */
@@ -90,7 +90,7 @@ public final class LockedOutflow {
         row.setProviderAccount(job.getProviderAccount());
         row.setKind(Outflow.Kind.REFUND.word());
         row.setReference(job.getProviderRefundId());
-        row.setScope(job.getScope());
+        row.setCaller(job.getCaller());
         row.setPaymentId(job.getPaymentId());
         row.setJobId(job.getId());
         row.setAssigned(false);
@@ -212,17 +212,17 @@ public final class LockedOutflow {
         boolean staysPlaced = job != null
                 && report.providerPaymentIds().isEmpty()
                 && !onlyFromFileOrOperator
-                && row.getScope() != null
-                && !paymentKey(row).equals(List.of(job.getScope(), job.getPaymentId()));
+                && row.getCaller() != null
+                && !paymentKey(row).equals(List.of(job.getCaller(), job.getPaymentId()));
         // A line with only one of the two known payment ids must not erase the other, which may be registered later.
         boolean addsNoId = job == null
-                && row.getScope() == null
+                && row.getCaller() == null
                 && Outflows.paymentIds(row).containsAll(report.providerPaymentIds());
         boolean mayPlace = fromProvider ? providerMaySetPayment(report) : !addsNoId && fileMaySetPayment(report, onlyFromFileOrOperator);
         if (namesPayment && !staysPlaced && mayPlace) {
             boolean idsDecide = fromProvider
                     && job != null
-                    && Outflows.namesAnotherPayment(sql, row, report, job.getScope(), job.getPaymentId());
+                    && Outflows.namesAnotherPayment(sql, row, report, job.getCaller(), job.getPaymentId());
             linkToPayment(report.providerPaymentIds(), job, idsDecide);
         }
         boolean correctsOperators = fromProvider && row.getOverruled();
@@ -250,8 +250,8 @@ public final class LockedOutflow {
     private boolean providerMaySetPayment(ReportedRefund report) {
         return !row.getOverruled()
                 || !outflow().counts()
-                || (row.getScope() != null
-                        && Outflows.namesAnotherPayment(sql, row, report, row.getScope(), row.getPaymentId()));
+                || (row.getCaller() != null
+                        && Outflows.namesAnotherPayment(sql, row, report, row.getCaller(), row.getPaymentId()));
     }
 
     /**
@@ -260,10 +260,10 @@ public final class LockedOutflow {
      */
     private boolean fileMaySetPayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
         boolean mayMove =
-                onlyFromFileOrOperator && (!outflow().counts() || (row.getScope() == null && report.status() != Status.FAILED));
+                onlyFromFileOrOperator && (!outflow().counts() || (row.getCaller() == null && report.status() != Status.FAILED));
         return mayMove
                 || (!row.getOverruled()
-                        && row.getScope() == null
+                        && row.getCaller() == null
                         && Outflows.paymentIds(row).isEmpty());
     }
 
@@ -272,7 +272,7 @@ public final class LockedOutflow {
         boolean onItsPayment = job != null
                 && (!idsDecide
                         || paymentIds.isEmpty()
-                        || paymentIds.contains(LockedPayment.lockExisting(sql, job.getScope(), job.getPaymentId())
+                        || paymentIds.contains(LockedPayment.lockExisting(sql, job.getCaller(), job.getPaymentId())
                                 .row
                                 .getProviderPaymentId()));
         if (onItsPayment) {
@@ -299,11 +299,11 @@ public final class LockedOutflow {
     /** Moves the outflow to this payment, which unlinks it from any refund of another payment. Null for an unregistered payment. */
     public void setPayment(@Nullable PaymentsRecord payment) {
         boolean same = payment != null
-                && payment.getScope().equals(row.getScope())
+                && payment.getCaller().equals(row.getCaller())
                 && payment.getPaymentId().equals(row.getPaymentId());
         if (!same) {
             unlinkFromRefund();
-            row.setScope(payment == null ? null : payment.getScope());
+            row.setCaller(payment == null ? null : payment.getCaller());
             row.setPaymentId(payment == null ? null : payment.getPaymentId());
         }
     }
@@ -338,7 +338,7 @@ public final class LockedOutflow {
             unlinkFromRefund();
         }
         row.setJobId(job.getId());
-        row.setScope(job.getScope());
+        row.setCaller(job.getCaller());
         row.setPaymentId(job.getPaymentId());
     }
 
@@ -398,7 +398,7 @@ public final class LockedOutflow {
     /** Whether the outflow's payment is registered, or a look-up may still show that it is. */
     public boolean mayBeOurs() {
         List<String> ids = Outflows.paymentIds(row);
-        return row.getScope() != null
+        return row.getCaller() != null
                 || (row.getProven() == null
                         && (ids.isEmpty() || Outflows.mayLackAnId(outflow().source(), ids)));
     }
@@ -509,6 +509,6 @@ public final class LockedOutflow {
     }
 
     private static List<String> paymentKey(OutflowsRecord row) {
-        return row.getScope() == null ? List.of() : List.of(row.getScope(), row.getPaymentId());
+        return row.getCaller() == null ? List.of() : List.of(row.getCaller(), row.getPaymentId());
     }
 }

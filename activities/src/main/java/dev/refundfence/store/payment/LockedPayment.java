@@ -82,35 +82,35 @@ public final class LockedPayment {
     }
 
     /** Locks the payment; null if this caller has no such payment. */
-    public static @Nullable LockedPayment lock(DSLContext sql, String scope, String paymentId) {
+    public static @Nullable LockedPayment lock(DSLContext sql, String caller, String paymentId) {
         for (LockedPayment held : Locks.of(sql).held.values()) {
-            if (held.row.getScope().equals(scope) && held.row.getPaymentId().equals(paymentId)) {
+            if (held.row.getCaller().equals(caller) && held.row.getPaymentId().equals(paymentId)) {
                 return held;
             }
         }
-        Supplier<List<Payment.ProviderRef>> wanted = () -> Stream.ofNullable(PaymentTables.find(sql, scope, paymentId))
+        Supplier<List<Payment.ProviderRef>> wanted = () -> Stream.ofNullable(PaymentTables.find(sql, caller, paymentId))
                 .map(PaymentTables::providerRef)
                 .toList();
         List<LockedPayment> found =
-                lock(sql, "payments WHERE scope = ? AND payment_id = ?", List.of(scope, paymentId), wanted);
+                lock(sql, "payments WHERE caller = ? AND payment_id = ?", List.of(caller, paymentId), wanted);
         return found.isEmpty() ? null : found.getFirst();
     }
 
     /** Locks these payments of the caller, and skips those that are unregistered or locked by others. Returns them by payment id. */
-    public static Map<String, LockedPayment> lockSkippingBusy(DSLContext sql, String scope, List<String> paymentIds) {
+    public static Map<String, LockedPayment> lockSkippingBusy(DSLContext sql, String caller, List<String> paymentIds) {
         noteLockAndMayWait(sql);
         return PlainSql.list(
                         sql,
-                        "SELECT " + COLUMNS + " FROM payments FORCE INDEX (PRIMARY) WHERE scope = ? AND payment_id IN ("
+                        "SELECT " + COLUMNS + " FROM payments FORCE INDEX (PRIMARY) WHERE caller = ? AND payment_id IN ("
                                 + PlainSql.parameters(paymentIds.size()) + ") FOR UPDATE SKIP LOCKED",
                         row -> fromLockedRow(sql, row),
-                        Stream.concat(Stream.of(scope), paymentIds.stream()).toArray())
+                        Stream.concat(Stream.of(caller), paymentIds.stream()).toArray())
                 .stream()
                 .collect(Collectors.toMap(payment -> payment.row.getPaymentId(), payment -> payment));
     }
 
-    public static LockedPayment lockExisting(DSLContext sql, String scope, String paymentId) {
-        return Objects.requireNonNull(lock(sql, scope, paymentId), "payments are never deleted");
+    public static LockedPayment lockExisting(DSLContext sql, String caller, String paymentId) {
+        return Objects.requireNonNull(lock(sql, caller, paymentId), "payments are never deleted");
     }
 
     /** Locks the payment with this id at the provider; null if it is not registered. */
@@ -188,7 +188,7 @@ public final class LockedPayment {
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
         return applyEarlierReports(sql, payment.providerRef())
-                ? lockExisting(sql, row.getScope(), row.getPaymentId()).snapshot()
+                ? lockExisting(sql, row.getCaller(), row.getPaymentId()).snapshot()
                 : new StoredPayment(payment, 0, 0, 0, 0, false);
     }
 
@@ -352,14 +352,14 @@ public final class LockedPayment {
     }
 
     /** Performs the pending {@link #markForRecount}s of several payments of one caller, reading all their books with the same queries. */
-    public static void recountTogether(DSLContext sql, String scope, Collection<LockedPayment> payments) {
+    public static void recountTogether(DSLContext sql, String caller, Collection<LockedPayment> payments) {
         List<LockedPayment> pending =
                 payments.stream().filter(payment -> payment.needsRecount).toList();
         if (pending.isEmpty()) {
             return;
         }
         Map<String, PaymentBooks> all = PaymentTables.readBooks(
-                sql, scope, pending.stream().map(payment -> payment.row).toList());
+                sql, caller, pending.stream().map(payment -> payment.row).toList());
         for (LockedPayment payment : pending) {
             PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
             // A plain payment has no stored case, so the cases need storing only if a new one has appeared.
@@ -386,8 +386,8 @@ public final class LockedPayment {
         PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {
             List<@Nullable Object> values = new ArrayList<>();
-            String text = "UPDATE payments" + PlainSql.assignments(values, row) + " WHERE scope = ? AND payment_id = ?";
-            Collections.addAll(values, row.getScope(), row.getPaymentId());
+            String text = "UPDATE payments" + PlainSql.assignments(values, row) + " WHERE caller = ? AND payment_id = ?";
+            Collections.addAll(values, row.getCaller(), row.getPaymentId());
             PlainSql.execute(sql, text, values.toArray());
             row.touched(false);
         }

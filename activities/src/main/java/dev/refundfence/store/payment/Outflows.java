@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class Outflows {
 
     /** Joins {@code refund_jobs} with the outflow that it is booked as, even if that was returned later. */
-    public static final Condition IS_BOOKING = OUTFLOWS.SCOPE
-            .eq(REFUND_JOBS.SCOPE)
+    public static final Condition IS_BOOKING = OUTFLOWS.CALLER
+            .eq(REFUND_JOBS.CALLER)
             .and(OUTFLOWS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
             .and(OUTFLOWS.JOB_ID.eq(REFUND_JOBS.ID))
             .and(OUTFLOWS.BOOKED_AT.isNotNull());
@@ -49,8 +49,8 @@ public final class Outflows {
                 .and(OUTFLOWS.KIND.eq(kind.word()));
     }
 
-    public static Condition ofPayment(String scope, String paymentId) {
-        return OUTFLOWS.SCOPE.eq(scope).and(OUTFLOWS.PAYMENT_ID.eq(paymentId));
+    public static Condition ofPayment(String caller, String paymentId) {
+        return OUTFLOWS.CALLER.eq(caller).and(OUTFLOWS.PAYMENT_ID.eq(paymentId));
     }
 
     /** The provider's refund of that id, read without a lock; null if we never heard of it. */
@@ -81,7 +81,7 @@ public final class Outflows {
                 .and(which)
                 .and(OUTFLOWS.CONFIRMED_AT.ge(since))
                 .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
-                .and(OUTFLOWS.SCOPE.isNotNull())
+                .and(OUTFLOWS.CALLER.isNotNull())
                 .orderBy(OUTFLOWS.CONFIRMED_AT.desc())
                 .limit(1)
                 .fetchOneInto(OUTFLOWS);
@@ -97,22 +97,22 @@ public final class Outflows {
 
     /** Whether the report names a registered payment of the outflow's account other than this one. */
     static boolean namesAnotherPayment(
-            DSLContext sql, OutflowsRecord row, ReportedRefund told, String scope, String paymentId) {
+            DSLContext sql, OutflowsRecord row, ReportedRefund told, String caller, String paymentId) {
         return sql.fetchExists(
                 PAYMENTS,
                 PAYMENTS.PROVIDER.eq(row.getProvider()),
                 PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
                 PAYMENTS.PROVIDER_PAYMENT_ID.in(told.providerPaymentIds()),
-                PaymentTables.isPayment(scope, paymentId).not());
+                PaymentTables.isPayment(caller, paymentId).not());
     }
 
     /** Since when the payment has an unexplained amount, which may be this outside refund before its id was known; null if it has none. */
     static @Nullable Instant unexplainedSince(DSLContext sql, OutflowsRecord row) {
-        return row.getJobId() != null || row.getScope() == null
+        return row.getJobId() != null || row.getCaller() == null
                 ? null
                 : sql.fetchValue(
                         OUTFLOWS.COUNTED_AT,
-                        ofPayment(row.getScope(), row.getPaymentId())
+                        ofPayment(row.getCaller(), row.getPaymentId())
                                 .and(OUTFLOWS.KIND.eq(Outflow.Kind.UNEXPLAINED.word()))
                                 .and(OUTFLOWS.STATE.ne(Outflow.State.REVERSED.word()))
                                 .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
@@ -175,7 +175,7 @@ public final class Outflows {
     public static void unbook(DSLContext sql, RefundJobsRecord job) {
         sql.update(OUTFLOWS)
                 .setNull(OUTFLOWS.BOOKED_AT)
-                .where(ofPayment(job.getScope(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
+                .where(ofPayment(job.getCaller(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
                 .and(OUTFLOWS.BOOKED_AT.isNotNull())
                 .execute();
     }
@@ -318,7 +318,7 @@ public final class Outflows {
     static boolean attachEarlierOutflows(DSLContext sql, Payment.ProviderRef at) {
         // FOR UPDATE waits for an outflow that is being stored. UNION instead of OR, so that each half locks by its own
         // index.
-        String half = "(SELECT id, provider, provider_account, scope FROM outflows WHERE %s = ? FOR UPDATE)";
+        String half = "(SELECT id, provider, provider_account, caller FROM outflows WHERE %s = ? FOR UPDATE)";
         List<Long> ids = sql
                 .fetch(
                         half.formatted("provider_payment_id") + " UNION " + half.formatted("other_payment_id"),

@@ -33,7 +33,7 @@ final class OutsideEvents {
     /** A provider's refund that pays one of the caller's refunds is left out, because that refund has its own events. */
     private static boolean isPublished(OutflowsRecord row) {
         Outflow outflow = Outflows.toOutflow(row);
-        return row.getScope() != null
+        return row.getCaller() != null
                 && outflow.isConfirmed()
                 && (outflow.paysRefundId() == null || outflow.kind() != Outflow.Kind.REFUND);
     }

@@ -2,19 +2,19 @@ package dev.refundfence.store.payment;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A caller's captured payment, as it is registered now.
  *
- * @param scope the caller
+ * @param caller the caller
  * @param paymentId the caller's own id; same form as an operation key
  * @param providerRef the payment's identity at its provider
  * @param captured how much; more than zero, at most {@link Money#MAX_MINOR}
  */
-public record Payment(Scope scope, String paymentId, ProviderRef providerRef, Money captured) {
+public record Payment(Caller caller, String paymentId, ProviderRef providerRef, Money captured) {
 
     /**
      * Identifies a payment at its provider.

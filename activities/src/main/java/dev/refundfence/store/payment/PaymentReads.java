@@ -67,7 +67,7 @@ public final class PaymentReads {
         List<LockedPayment> named =
                 LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
         named.stream()
-                .filter(payment -> !(payment.row.getScope().equals(row.getScope())
+                .filter(payment -> !(payment.row.getCaller().equals(row.getCaller())
                         && payment.row.getPaymentId().equals(row.getPaymentId())))
                 .forEach(PaymentReads::request);
         if (named.isEmpty()) {
@@ -138,9 +138,9 @@ public final class PaymentReads {
     public record Claim(Payment payment, long version, Instant leaseUntil) {}
 
     /** Claims a due read. Empty if it is no longer due, or if the provider cannot be read; an open request then becomes a case at once. */
-    public Optional<Claim> claim(String scope, String paymentId, ProviderContract contract) {
+    public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
         return transactions.write(sql -> {
-            LockedPayment payment = LockedPayment.lockExisting(sql, scope, paymentId);
+            LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
             PaymentsRecord row = payment.row;
             Instant now = DatabaseClock.read(sql);
             if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {

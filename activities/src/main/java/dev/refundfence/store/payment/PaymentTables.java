@@ -7,7 +7,7 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
@@ -94,7 +94,7 @@ public final class PaymentTables {
 
     public static Payment toPayment(PaymentsRecord row) {
         return new Payment(
-                new Scope(row.getScope()),
+                new Caller(row.getCaller()),
                 row.getPaymentId(),
                 providerRef(row),
                 new Money(row.getCapturedMinor(), row.getCurrency()));
@@ -103,7 +103,7 @@ public final class PaymentTables {
     /** The row for a payment that is not stored yet, with a zero balance and without {@code created_at}. */
     public static PaymentsRecord newRow(Payment payment) {
         var row = new PaymentsRecord();
-        row.setScope(payment.scope().value());
+        row.setCaller(payment.caller().value());
         row.setPaymentId(payment.paymentId());
         LockedPayment.setRegistration(row, payment);
         row.setReservedMinor(0L);
@@ -118,8 +118,8 @@ public final class PaymentTables {
     }
 
     /** Reads those of the caller's payments that are registered, without a lock. */
-    public static List<PaymentsRecord> findAll(DSLContext sql, String scope, Collection<String> paymentIds) {
-        return sql.fetch(PAYMENTS, PAYMENTS.SCOPE.eq(scope), PAYMENTS.PAYMENT_ID.in(paymentIds));
+    public static List<PaymentsRecord> findAll(DSLContext sql, String caller, Collection<String> paymentIds) {
+        return sql.fetch(PAYMENTS, PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(paymentIds));
     }
 
     public static Payment.ProviderRef providerRef(PaymentsRecord payment) {
@@ -128,11 +128,11 @@ public final class PaymentTables {
 
     /** Selects the payment's rows in {@code refund_jobs}. */
     public static Condition refundsOf(PaymentsRecord payment) {
-        return REFUND_JOBS.SCOPE.eq(payment.getScope()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
+        return REFUND_JOBS.CALLER.eq(payment.getCaller()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
     }
 
-    public static Condition isPayment(String scope, String paymentId) {
-        return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
+    public static Condition isPayment(String caller, String paymentId) {
+        return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
     /** Selects the payment's rows in a table that has the columns provider, provider_account and provider_payment_id. */
@@ -143,8 +143,8 @@ public final class PaymentTables {
     }
 
     /** Reads the payment without a lock, so never move money because of the result. Null if this caller has no such payment. */
-    public static @Nullable PaymentsRecord find(DSLContext sql, String scope, String paymentId) {
-        return sql.selectFrom(PAYMENTS).where(isPayment(scope, paymentId)).fetchOne();
+    public static @Nullable PaymentsRecord find(DSLContext sql, String caller, String paymentId) {
+        return sql.selectFrom(PAYMENTS).where(isPayment(caller, paymentId)).fetchOne();
     }
 
     /** The minor units that the payment's refunds reserve while they await an approval. */
@@ -165,10 +165,10 @@ public final class PaymentTables {
     public static long minorWithoutApproval(DSLContext sql, PaymentsRecord payment) {
         return Objects.requireNonNull(PlainSql.query(
                 sql,
-                "SELECT COALESCE(SUM(amount_minor), 0) FROM refund_jobs FORCE INDEX (ix_refund_jobs_payment) WHERE scope = ?"
+                "SELECT COALESCE(SUM(amount_minor), 0) FROM refund_jobs FORCE INDEX (ix_refund_jobs_payment) WHERE caller = ?"
                         + " AND payment_id = ? AND NOT approval_required AND (closed_at IS NULL OR state = 'succeeded')",
                 row -> row.getLong(1),
-                payment.getScope(),
+                payment.getCaller(),
                 payment.getPaymentId()));
     }
 
@@ -196,7 +196,7 @@ public final class PaymentTables {
                 .sorted(Comparator.comparingLong(PaymentBooks.Refund::id))
                 .toList();
         List<Outflow> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
-                .where(Outflows.ofPayment(payment.getScope(), payment.getPaymentId()))
+                .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
                 .and(OUTFLOWS.JOB_ID
                         .isNull()
                         .or(OUTFLOWS.JOB_ID.in(
@@ -231,24 +231,24 @@ public final class PaymentTables {
     /** Reads all of the payment's books. They are consistent if the payment is locked. */
     public static PaymentBooks readBooks(DSLContext sql, PaymentsRecord payment) {
         return Objects.requireNonNull(
-                readBooks(sql, payment.getScope(), List.of(payment)).get(payment.getPaymentId()));
+                readBooks(sql, payment.getCaller(), List.of(payment)).get(payment.getPaymentId()));
     }
 
     /** Reads the books of several payments of one caller. Returns them by payment id. */
-    public static Map<String, PaymentBooks> readBooks(DSLContext sql, String scope, List<PaymentsRecord> payments) {
+    public static Map<String, PaymentBooks> readBooks(DSLContext sql, String caller, List<PaymentsRecord> payments) {
         List<String> ids = payments.stream().map(PaymentsRecord::getPaymentId).toList();
         // Outflows are read before refunds, so that even without the lock every outflow finds the refund that it pays.
         Map<String, List<Outflow>> outflows = sql.selectFrom(OUTFLOWS.forceIndex("ix_outflows_payment"))
-                .where(OUTFLOWS.SCOPE.eq(scope), OUTFLOWS.PAYMENT_ID.in(ids))
+                .where(OUTFLOWS.CALLER.eq(caller), OUTFLOWS.PAYMENT_ID.in(ids))
                 .orderBy(OUTFLOWS.ID)
                 .fetchGroups(OUTFLOWS.PAYMENT_ID, Outflows::toOutflow);
         Map<String, List<PaymentBooks.Refund>> refunds = sql.select(REFUND_COLUMNS)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
-                .where(REFUND_JOBS.SCOPE.eq(scope), REFUND_JOBS.PAYMENT_ID.in(ids))
+                .where(REFUND_JOBS.CALLER.eq(caller), REFUND_JOBS.PAYMENT_ID.in(ids))
                 .orderBy(REFUND_JOBS.ID)
                 .fetchGroups(REFUND_JOBS.PAYMENT_ID, PaymentTables::toRefund);
         Map<String, List<PaymentBooks.SameDebtAnswer>> answers = sql.selectFrom(SUSPECT_ANSWERS)
-                .where(SUSPECT_ANSWERS.SCOPE.eq(scope), SUSPECT_ANSWERS.PAYMENT_ID.in(ids))
+                .where(SUSPECT_ANSWERS.CALLER.eq(caller), SUSPECT_ANSWERS.PAYMENT_ID.in(ids))
                 .fetchGroups(
                         SUSPECT_ANSWERS.PAYMENT_ID,
                         row -> new PaymentBooks.SameDebtAnswer(

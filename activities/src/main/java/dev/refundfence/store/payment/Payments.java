@@ -2,7 +2,7 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.PAYMENTS;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -63,15 +63,15 @@ public final class Payments implements KnownPayments {
     }
 
     @Override
-    public Optional<StoredPayment> find(Scope scope, String paymentId) {
-        PaymentsRecord row = transactions.read(sql -> PaymentTables.find(sql, scope.value(), paymentId));
+    public Optional<StoredPayment> find(Caller caller, String paymentId) {
+        PaymentsRecord row = transactions.read(sql -> PaymentTables.find(sql, caller.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
     /** The payment's newest outflows that are not explained by one of the caller's refunds. Empty if the caller has no such payment. */
-    public List<PaymentBooks.OutflowEntry> outsideMoney(Scope scope, String paymentId, int limit) {
+    public List<PaymentBooks.OutflowEntry> outsideMoney(Caller caller, String paymentId, int limit) {
         return transactions.read(sql -> {
-            PaymentsRecord payment = PaymentTables.find(sql, scope.value(), paymentId);
+            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
             if (payment == null) {
                 return List.of();
             }

@@ -20,7 +20,7 @@ public record AuditLog(Transactions transactions) {
      *
      * @param id unique in the log; it says nothing about the order
      * @param action a stable word, listed in docs/how-to/desk.md
-     * @param scope null unless it concerns one refund, named by {@code operationKey}, or one payment, named by
+     * @param caller null unless it concerns one refund, named by {@code operationKey}, or one payment, named by
      *     {@code paymentId}
      * @param amountMinor what the action books, or else the requested amount; null, like {@code currency}, if it
      *     concerns no money
@@ -33,7 +33,7 @@ public record AuditLog(Transactions transactions) {
             Instant at,
             String operator,
             String action,
-            @Nullable String scope,
+            @Nullable String caller,
             @Nullable String operationKey,
             @Nullable String paymentId,
             @Nullable Long amountMinor,

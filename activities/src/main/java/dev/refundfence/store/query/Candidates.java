@@ -100,15 +100,15 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     }
 
     private static List<Range> rangesByCallerAndState(RefundFilter filter) {
-        Condition scope = filter.scope() == null ? null : REFUND_JOBS.SCOPE.eq(filter.scope());
+        Condition caller = filter.caller() == null ? null : REFUND_JOBS.CALLER.eq(filter.caller());
         // Nearly all refunds have succeeded, so an index on that state narrows nothing. One caller's list still uses
         // it, because its pages are then full.
-        if (filter.states().isEmpty() || (scope == null && filter.states().contains(RefundState.SUCCEEDED))) {
-            return scope == null ? List.of() : List.of(new Range("ix_refund_jobs_scope", scope));
+        if (filter.states().isEmpty() || (caller == null && filter.states().contains(RefundState.SUCCEEDED))) {
+            return caller == null ? List.of() : List.of(new Range("ix_refund_jobs_caller", caller));
         }
         String ofAllCallers = filter.provider() == null ? "ix_refund_jobs_state" : "ix_refund_jobs_provider_state";
-        String index = scope == null ? ofAllCallers : "ix_refund_jobs_scope_state";
-        Condition owner = scope == null ? equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()) : scope;
+        String index = caller == null ? ofAllCallers : "ix_refund_jobs_caller_state";
+        Condition owner = caller == null ? equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()) : caller;
         return filter.states().stream()
                 .map(state ->
                         new Range(index, REFUND_JOBS.STATE.eq(state.word()).and(owner)))

@@ -40,9 +40,9 @@ public record PaymentQueries(Transactions transactions) {
             String disputeId, String status, @Nullable Money amount, Instant receivedAt) {}
 
     /** Null if this caller has no such payment. */
-    public @Nullable Details details(String scope, String paymentId) {
+    public @Nullable Details details(String caller, String paymentId) {
         return transactions.read(sql -> {
-            PaymentsRecord payment = sql.fetchOne(PAYMENTS, PaymentTables.isPayment(scope, paymentId));
+            PaymentsRecord payment = sql.fetchOne(PAYMENTS, PaymentTables.isPayment(caller, paymentId));
             return payment == null
                     ? null
                     : new Details(
@@ -51,8 +51,8 @@ public record PaymentQueries(Transactions transactions) {
                             RefundQueries.resolutions(
                                     sql,
                                     REVIEW_RESOLUTIONS
-                                            .SCOPE
-                                            .eq(scope)
+                                            .CALLER
+                                            .eq(caller)
                                             .and(REVIEW_RESOLUTIONS.PAYMENT_ID.eq(paymentId))
                                             .and(REVIEW_RESOLUTIONS.JOB_ID.isNull())),
                             disputes(sql, payment));
@@ -60,7 +60,7 @@ public record PaymentQueries(Transactions transactions) {
     }
 
     /** A payment that operators should look at, with the time of the dispute report or refund that is the reason. */
-    public record FlaggedPayment(String scope, String paymentId, Instant at) {}
+    public record FlaggedPayment(String caller, String paymentId, Instant at) {}
 
     /**
      * The provider's payments with an open dispute and no report for {@code silence}, each with the time of its last report. At most
@@ -68,7 +68,7 @@ public record PaymentQueries(Transactions transactions) {
      */
     public List<FlaggedPayment> silentDisputes(String provider, Duration silence) {
         Field<Instant> lastReport = DSL.max(DISPUTE_REPORTS.RECEIVED_AT);
-        return transactions.read(sql -> sql.select(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID, lastReport)
+        return transactions.read(sql -> sql.select(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID, lastReport)
                 .from(PAYMENTS.forceIndex("ix_payments_disputed"))
                 .straightJoin(DISPUTE_REPORTS)
                 .on(
@@ -76,7 +76,7 @@ public record PaymentQueries(Transactions transactions) {
                         DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(PAYMENTS.PROVIDER_ACCOUNT),
                         DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.eq(PAYMENTS.PROVIDER_PAYMENT_ID))
                 .where(PAYMENTS.PROVIDER.eq(provider), PAYMENTS.DISPUTE_OPEN.eq(true))
-                .groupBy(PAYMENTS.SCOPE, PAYMENTS.PAYMENT_ID)
+                .groupBy(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID)
                 .having(lastReport.lt(DatabaseClock.nowPlus(silence.negated())))
                 .orderBy(lastReport)
                 .limit(MAX_ROWS)
@@ -93,7 +93,7 @@ public record PaymentQueries(Transactions transactions) {
                         terms.onlyRefunder()
                                 ? Outflows.newestFromOutside(sql, provider, account, terms.onlyRefunderSince())
                                 : null))
-                .map(refund -> new FlaggedPayment(refund.getScope(), refund.getPaymentId(), refund.getConfirmedAt()))
+                .map(refund -> new FlaggedPayment(refund.getCaller(), refund.getPaymentId(), refund.getConfirmedAt()))
                 .orElse(null);
     }
 

@@ -70,7 +70,7 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
                         REFUND_JOBS.PROVIDER.eq(row.getProvider()),
                         REFUND_JOBS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
                         REFUND_JOBS.LANE.eq(row.getLane()),
-                        REFUND_JOBS.SCOPE.eq(row.getScope()),
+                        REFUND_JOBS.CALLER.eq(row.getCaller()),
                         REFUND_JOBS.QUEUE_BATCH_ID.eq(row.getQueueBatchId()),
                         REFUND_JOBS
                                 .DUE_AT
@@ -86,8 +86,8 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
         if (contract == null || (controls != null && controls.getSendsPaused())) {
             return null;
         }
-        BigDecimal setByOperator = controls == null ? null : controls.getCallsPerSecond();
-        double perSecond = setByOperator == null ? contract.httpLimits().callsPerSecond() : setByOperator.doubleValue();
+        BigDecimal setByOperator = controls == null ? null : controls.getRequestsPerSecond();
+        double perSecond = setByOperator == null ? contract.httpLimits().requestsPerSecond() : setByOperator.doubleValue();
         long seconds = Math.round(position * contract.requestsPerSend() / perSecond);
         return DatabaseClock.read(sql).plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS);
     }

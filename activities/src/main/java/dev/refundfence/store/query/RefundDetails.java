@@ -2,7 +2,7 @@ package dev.refundfence.store.query;
 
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.store.review.Reviews;
@@ -43,7 +43,7 @@ public record RefundDetails(
      */
     public record Refund(
             String operationKey,
-            String scope,
+            String caller,
             String paymentId,
             String provider,
             long amountMinor,
@@ -67,7 +67,7 @@ public record RefundDetails(
             @Nullable Long batchId) {
 
         public RefundKey key() {
-            return new RefundKey(new Scope(scope), new OperationKey(operationKey));
+            return new RefundKey(new Caller(caller), new OperationKey(operationKey));
         }
     }
 
@@ -99,7 +99,7 @@ public record RefundDetails(
             @Nullable String statusWord,
             @Nullable Long amountMinor,
             @Nullable String currency,
-            boolean verified,
+            boolean isProof,
             boolean unread,
             Instant receivedAt,
             String payload) {}

@@ -1,6 +1,6 @@
 package dev.refundfence.store.query;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Set;
@@ -23,7 +23,7 @@ public record RefundFilter(
         @Nullable String text,
         Set<RefundState> states,
         @Nullable String provider,
-        @Nullable String scope,
+        @Nullable String caller,
         @Nullable String currency,
         boolean paidOnly,
         @Nullable Instant from,
@@ -42,8 +42,8 @@ public record RefundFilter(
     }
 
     /** Selects all refunds of one payment. */
-    public static RefundFilter ofPayment(Scope scope, String paymentId) {
+    public static RefundFilter ofPayment(Caller caller, String paymentId) {
         return new RefundFilter(
-                null, Set.of(), null, scope.value(), null, false, null, null, new Ids(paymentId, null, null, null));
+                null, Set.of(), null, caller.value(), null, false, null, null, new Ids(paymentId, null, null, null));
     }
 }

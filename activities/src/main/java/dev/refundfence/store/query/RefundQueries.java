@@ -8,8 +8,8 @@ import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.core.Caller;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
@@ -50,13 +50,13 @@ public record RefundQueries(Transactions transactions) {
             .limit(DSL.inline(1)));
 
     /** A refund with its caller's reason and metadata, which may hold personal data. */
-    public record RefundWithExtras(RefundDetails.Refund refund, RefundRequest.Extras extras) {}
+    public record RefundWithExtras(RefundDetails.Refund refund, ValidRefundRequest.Extras extras) {}
 
     /** The refund; null if this caller has none with that key. */
     public @Nullable RefundWithExtras find(RefundKey key) {
         return transactions.read(sql -> selectRefund(sql)
                 .from(REFUND_JOBS)
-                .where(Jobs.hasKey(key), VisibleCallers.condition(REFUND_JOBS.SCOPE))
+                .where(Jobs.hasKey(key), VisibleCallers.condition(REFUND_JOBS.CALLER))
                 .fetchOne(RefundQueries::withExtras));
     }
 
@@ -69,7 +69,7 @@ public record RefundQueries(Transactions transactions) {
         RefundDetails.Refund refund = row.into(RefundDetails.Refund.class);
         Map<String, String> metadata = Jobs.metadata(refund.operationKey(), row.get(REFUND_JOBS.METADATA));
         return new RefundWithExtras(
-                refund, new RefundRequest.Extras(row.get(REFUND_JOBS.REASON), metadata, row.get(REFUND_JOBS.BULK)));
+                refund, new ValidRefundRequest.Extras(row.get(REFUND_JOBS.REASON), metadata, row.get(REFUND_JOBS.BULK)));
     }
 
     /** Everything about that refund; null if there is none. */
@@ -92,9 +92,9 @@ public record RefundQueries(Transactions transactions) {
      * The payment's refunds that are paid or may still be paid. Those with the amount {@code firstMinor} come first;
      * then closed ones come before open ones, and larger before smaller.
      */
-    public List<RefundDetails.Refund> paidOrOpen(Scope scope, String paymentId, long firstMinor, int limit) {
+    public List<RefundDetails.Refund> paidOrOpen(Caller caller, String paymentId, long firstMinor, int limit) {
         return transactions.read(sql -> {
-            PaymentsRecord payment = PaymentTables.find(sql, scope.value(), paymentId);
+            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
             if (payment == null) {
                 return List.of();
             }

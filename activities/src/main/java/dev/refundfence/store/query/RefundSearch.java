@@ -116,14 +116,14 @@ public record RefundSearch(Transactions transactions) {
 
     private static List<StoredPayment> visiblePayments(DSLContext sql, Set<String> ids) {
         return SearchText.payments(sql, ids).stream()
-                .filter(payment -> VisibleCallers.isVisible(payment.getScope()))
+                .filter(payment -> VisibleCallers.isVisible(payment.getCaller()))
                 .map(StoredPayment::of)
                 .toList();
     }
 
     /** The callers that have registered a payment. */
-    public List<String> scopes() {
-        return transactions.read(SearchText::scopes).stream()
+    public List<String> callers() {
+        return transactions.read(SearchText::callers).stream()
                 .filter(VisibleCallers::isVisible)
                 .toList();
     }
@@ -142,8 +142,8 @@ public record RefundSearch(Transactions transactions) {
                     text == null ? DSL.noCondition() : text.matches(),
                     states.isEmpty() ? DSL.noCondition() : REFUND_JOBS.STATE.in(states),
                     equalIfGiven(REFUND_JOBS.PROVIDER, filter.provider()),
-                    equalIfGiven(REFUND_JOBS.SCOPE, filter.scope()),
-                    VisibleCallers.condition(REFUND_JOBS.SCOPE),
+                    equalIfGiven(REFUND_JOBS.CALLER, filter.caller()),
+                    VisibleCallers.condition(REFUND_JOBS.CALLER),
                     equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
                     equalIfGiven(REFUND_JOBS.PAYMENT_ID, filter.ids().paymentId()),
                     equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),

@@ -60,7 +60,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         List<Condition> matches = new ArrayList<>(List.of(named));
         for (PaymentsRecord payment : payments(sql, ids)) {
             Condition ofPayment =
-                    REFUND_JOBS.SCOPE.eq(payment.getScope()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
+                    REFUND_JOBS.CALLER.eq(payment.getCaller()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
             ranges.add(new Range("ix_refund_jobs_payment", ofPayment));
             matches.add(ofPayment);
         }
@@ -79,10 +79,10 @@ record SearchText(List<Range> ranges, Condition matches) {
      */
     static Set<String> ids(DSLContext sql, String text) {
         Set<String> ids = spellingsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
-        for (String scope : scopes(sql)) {
-            ids.addAll(CaseInsensitiveLookup.spellings(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.SCOPE.eq(scope), text));
+        for (String caller : callers(sql)) {
+            ids.addAll(CaseInsensitiveLookup.spellings(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
             ids.addAll(
-                    CaseInsensitiveLookup.spellings(sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.SCOPE.eq(scope), text));
+                    CaseInsensitiveLookup.spellings(sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
         }
         Matcher typed = NUMBER.matcher(text);
         if (!typed.matches() || Money.isCurrency(text.replaceFirst("\\h.*", "").toUpperCase(Locale.ROOT))) {
@@ -117,18 +117,18 @@ record SearchText(List<Range> ranges, Condition matches) {
     /** The payments whose id at the caller or at the provider is one of these. */
     static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
         return sql.selectFrom(PAYMENTS)
-                .where(PAYMENTS.SCOPE.in(scopes(sql)), PAYMENTS.PAYMENT_ID.in(ids))
+                .where(PAYMENTS.CALLER.in(callers(sql)), PAYMENTS.PAYMENT_ID.in(ids))
                 .union(DSL.selectFrom(PAYMENTS).where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
                 .fetch();
     }
 
     // The names of all callers. The unique keys of payments and refunds begin with the caller, and there are few
     // callers. So an id is found by listing them all, without a further index.
-    static List<String> scopes(DSLContext sql) {
+    static List<String> callers(DSLContext sql) {
         // One query for each caller, because SELECT DISTINCT would read the whole primary key in MariaDB.
-        UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.SCOPE))
+        UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.CALLER))
                 .from(PAYMENTS)
-                .where(PAYMENTS.SCOPE.gt(last))
+                .where(PAYMENTS.CALLER.gt(last))
                 .fetchSingle()
                 .value1();
         return Stream.iterate(next.apply(""), Objects::nonNull, next).toList();
@@ -138,7 +138,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         // Banks print a reference with blanks between groups of digits, so it is also tried without them.
         Set<String> references = spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
         references.addAll(spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
-        Select<Record1<Long>> named = jobs(REFUND_JOBS.SCOPE.in(scopes(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
+        Select<Record1<Long>> named = jobs(REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
                 .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
                 .union(jobs(REFUND_JOBS.PROVIDER_KEY.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
                 .union(withBankReference(references.toArray(String[]::new)));

@@ -123,7 +123,7 @@ public record WorkList(Transactions transactions) {
         return transactions.write(sql -> {
             List<RefundJobsRecord> open = sql.selectFrom(REFUND_JOBS)
                     .where(REFUND_JOBS.ID.in(ids), REFUND_JOBS.WAITS_FOR.eq(WaitingRefunds.RETURNED))
-                    .and(VisibleCallers.condition(REFUND_JOBS.SCOPE))
+                    .and(VisibleCallers.condition(REFUND_JOBS.CALLER))
                     .orderBy(REFUND_JOBS.ID)
                     .fetch();
             int handled = 0;

@@ -91,7 +91,7 @@ record BookingRules(DecisionFacts situation) {
         }
         Outflow outflow = Outflows.toOutflow(row);
         boolean ofPayment =
-                row.getScope() == null ? Outflows.paymentIds(row).isEmpty() : situation.outflow(row.getId()) != null;
+                row.getCaller() == null ? Outflows.paymentIds(row).isEmpty() : situation.outflow(row.getId()) != null;
         if (!ofPayment || (outflow.paysRefundId() != null && !situation.refundRow().getId().equals(outflow.paysRefundId()))) {
             return refundIdTaken();
         }

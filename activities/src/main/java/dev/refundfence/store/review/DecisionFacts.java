@@ -81,7 +81,7 @@ record DecisionFacts(
 
     /** The locked payment. Do not call it after {@link #readWithoutLock}, which must take no lock. */
     LockedPayment lockedPayment() {
-        return LockedPayment.lockExisting(sql, payment.getScope(), payment.getPaymentId());
+        return LockedPayment.lockExisting(sql, payment.getCaller(), payment.getPaymentId());
     }
 
     boolean disputed() {
@@ -95,8 +95,8 @@ record DecisionFacts(
 
     private static Condition isAbout(PaymentsRecord payment, @Nullable RefundHistory job) {
         return REVIEW_RESOLUTIONS
-                .SCOPE
-                .eq(payment.getScope())
+                .CALLER
+                .eq(payment.getCaller())
                 .and(REVIEW_RESOLUTIONS.PAYMENT_ID.eq(payment.getPaymentId()))
                 .and(
                         job == null
@@ -234,7 +234,7 @@ record DecisionFacts(
         List<@Nullable Object> facts = new ArrayList<>();
         Collections.addAll(
                 facts,
-                payment.getScope(),
+                payment.getCaller(),
                 payment.getPaymentId(),
                 disputed(),
                 payment.getReadVersion(),
@@ -269,7 +269,7 @@ record DecisionFacts(
                 .on(PROVIDER_OBSERVATIONS.PROVIDER.eq(OUTFLOWS.PROVIDER))
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(OUTFLOWS.PROVIDER_ACCOUNT))
                 .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
-                .where(Outflows.ofPayment(payment.getScope(), payment.getPaymentId()))
+                .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
                 .and(PROVIDER_OBSERVATIONS.KIND.eq(Outflow.Source.EVENT.word()))
                 .fetchSingle(Record1::value1);
     }
@@ -278,7 +278,7 @@ record DecisionFacts(
     private int countDisputeLines() {
         return sql.fetchCount(
                 OUTFLOWS.join(SETTLEMENT_LINES).on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE)),
-                Outflows.ofPayment(payment.getScope(), payment.getPaymentId()),
+                Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
                 OUTFLOWS.KIND.eq(Outflow.Kind.DISPUTE.word()));
     }
 

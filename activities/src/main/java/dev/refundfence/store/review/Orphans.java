@@ -44,7 +44,7 @@ public final class Orphans {
                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
                     OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
-                    OUTFLOWS.SCOPE.isNotNull()))
+                    OUTFLOWS.CALLER.isNotNull()))
             .and(notExists(
                     SAME_REFUND,
                     SAME_REFUND.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),

@@ -25,7 +25,7 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
     private static final Refused WRONG_ID = new Refused(
             Obstacle.PAYMENT_UNREAD,
             "the provider shows nothing as captured under this payment's provider_payment_id: dismiss a transfer that was recorded"
-                    + " here, and have the shop correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the shop must"
+                    + " here, and have the caller correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the caller must"
                     + " register the right payment anew");
 
     /** The read that this resolution needs first; null if none. A resolution that sends needs none, because the send has its own read. */
@@ -134,7 +134,7 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                             "the provider did not show a payment under this id (" + notSent.why()
                                     + "): try again. If you have"
                                     + " checked the id there, use confirm_outflow on the transfer; if it is wrong, dismiss the transfer,"
-                                    + " have the shop correct the id, and record the transfer again")
+                                    + " have the caller correct the id, and record the transfer again")
                     : null;
         }
         String anyway = "; if you have checked it there and paid anyway, "
@@ -152,14 +152,14 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider took this payment in " + shown.captured().currency()
-                                + ", so its refunds cannot be compared: end its open refunds, and have the shop correct the currency"
+                                + ", so its refunds cannot be compared: end its open refunds, and have the caller correct the currency"
                                 + anyway);
             case PaymentRead.Described shown
             when shown.captured().minor() < situation.payment().getCapturedMinor() ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider shows only " + shown.captured()
-                                + " as captured under this payment's id: have the shop correct the amount" + anyway);
+                                + " as captured under this payment's id: have the caller correct the amount" + anyway);
             case PaymentRead.Described shown when shown.disputeOpen() -> ResolutionRules.DISPUTED;
             case PaymentRead.Described shown ->
                 shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED

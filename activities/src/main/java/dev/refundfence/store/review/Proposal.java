@@ -74,10 +74,10 @@ public record Proposal(
             return new Details(providerRefundId, movedMinor, null, null, null, null);
         }
 
-        Money moved(Money ordered) {
+        Money moved(Money requested) {
             return new Money(
-                    movedMinor == null ? ordered.minor() : movedMinor,
-                    movedCurrency == null ? ordered.currency() : movedCurrency);
+                    movedMinor == null ? requested.minor() : movedMinor,
+                    movedCurrency == null ? requested.currency() : movedCurrency);
         }
     }
 }

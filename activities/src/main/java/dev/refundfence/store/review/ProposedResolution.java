@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -26,7 +26,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         ReviewResolutionsRecord row = situation.sql().newRecord(REVIEW_RESOLUTIONS);
         RefundHistory job = situation.job();
         Details details = proposal.details();
-        row.setScope(situation.payment().getScope());
+        row.setCaller(situation.payment().getCaller());
         row.setPaymentId(situation.payment().getPaymentId());
         row.setJobId(job == null ? null : job.row().getId());
         row.setAttempt(job == null ? null : job.row().getAttempt());
@@ -60,7 +60,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     Subject subject(DSLContext sql) {
         return row.getJobId() == null
-                ? new Subject.OfPayment(new Scope(row.getScope()), row.getPaymentId())
+                ? new Subject.OfPayment(new Caller(row.getCaller()), row.getPaymentId())
                 : new Subject.OfRefund(Jobs.key(sql.fetchSingle(REFUND_JOBS, REFUND_JOBS.ID.eq(row.getJobId()))));
     }
 
@@ -113,7 +113,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         RefundHistory job = situation.job();
         Money amount = situation.amount(details());
         ActionTarget about = job == null
-                ? new ActionTarget(row.getScope(), null, row.getPaymentId(), amount)
+                ? new ActionTarget(row.getCaller(), null, row.getPaymentId(), amount)
                 : ActionTarget.refund(Jobs.key(job.row()), amount);
         OperatorActions.record(
                 situation.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));

@@ -223,7 +223,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     private void storeSuspectAnswer(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
         ReviewResolutionsRecord row = proposed.row();
         sql().insertInto(SUSPECT_ANSWERS)
-                .set(SUSPECT_ANSWERS.SCOPE, row.getScope())
+                .set(SUSPECT_ANSWERS.CALLER, row.getCaller())
                 .set(SUSPECT_ANSWERS.PAYMENT_ID, row.getPaymentId())
                 .set(SUSPECT_ANSWERS.JOB_ID, row.getJobId())
                 .set(SUSPECT_ANSWERS.OUTFLOW_ID, outflow)

@@ -2,7 +2,7 @@ package dev.refundfence.store.review;
 
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -101,7 +101,7 @@ public final class Resolutions {
                     ResolutionRules rules = rules(situation);
                     return situation.reviewState(rules == null ? List.of() : rules.choices());
                 }))
-                .filter(standing -> VisibleCallers.isVisible(subject.scope().value()))
+                .filter(standing -> VisibleCallers.isVisible(subject.caller().value()))
                 .orElse(null);
     }
 
@@ -112,7 +112,7 @@ public final class Resolutions {
         }
         ResolutionAnswer answer = run(null, (sql, read) -> {
             Subject subject = proposal.subject();
-            Locked locked = VisibleCallers.isVisible(subject.scope().value()) ? lock(sql, subject, read) : null;
+            Locked locked = VisibleCallers.isVisible(subject.caller().value()) ? lock(sql, subject, read) : null;
             if (locked == null) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no such refund or payment"));
             }
@@ -261,7 +261,7 @@ public final class Resolutions {
             BiFunction<Locked, ProposedResolution, TransactionResult<DecisionStep>> action) {
         return run(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
-            if (found == null || !VisibleCallers.isVisible(found.row().getScope())) {
+            if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
                 return refuse(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
             }
             if (found.row().getProvider() != null) {
@@ -354,8 +354,8 @@ public final class Resolutions {
     private record Locked(@Nullable LockedRefund refund, DecisionFacts situation, PaymentReadRules.@Nullable CompletedRead read) {}
 
     private static @Nullable Locked lock(DSLContext sql, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
-        if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
-            LockedPayment payment = LockedPayment.lock(sql, scope.value(), paymentId);
+        if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
+            LockedPayment payment = LockedPayment.lock(sql, caller.value(), paymentId);
             return payment == null ? null : new Locked(null, DecisionFacts.of(payment, null), read);
         }
         LockedRefund refund = LockedRefund.lock(sql, ((Subject.OfRefund) subject).key());
@@ -363,12 +363,12 @@ public final class Resolutions {
     }
 
     private static @Nullable DecisionFacts readWithoutLock(DSLContext sql, Subject subject) {
-        if (subject instanceof Subject.OfPayment(Scope scope, String paymentId)) {
-            PaymentsRecord payment = PaymentTables.find(sql, scope.value(), paymentId);
+        if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
+            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
             return payment == null ? null : DecisionFacts.readWithoutLock(sql, payment, null);
         }
         RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
-        PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getScope(), row.getPaymentId());
+        PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getCaller(), row.getPaymentId());
         return row == null || payment == null ? null : DecisionFacts.readWithoutLock(sql, payment, RefundHistory.read(sql, row));
     }
 }

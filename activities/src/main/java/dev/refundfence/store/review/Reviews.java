@@ -9,7 +9,7 @@ import static dev.refundfence.store.database.Filters.equalIfGiven;
 
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
@@ -78,7 +78,7 @@ public final class Reviews {
      */
     public record OpenReview(
             long id,
-            String scope,
+            String caller,
             @Nullable String operationKey,
             String paymentId,
             String provider,
@@ -101,8 +101,8 @@ public final class Reviews {
 
         public Subject subject() {
             return operationKey == null
-                    ? new Subject.OfPayment(new Scope(scope), paymentId)
-                    : new Subject.OfRefund(new RefundKey(new Scope(scope), new OperationKey(operationKey)));
+                    ? new Subject.OfPayment(new Caller(caller), paymentId)
+                    : new Subject.OfRefund(new RefundKey(new Caller(caller), new OperationKey(operationKey)));
         }
     }
 
@@ -121,7 +121,7 @@ public final class Reviews {
                         group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW_PREFIX)
                                 || besides.contains(group.waitsFor()),
                         PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
-                                .and(VisibleCallers.condition(REFUND_JOBS.SCOPE)),
+                                .and(VisibleCallers.condition(REFUND_JOBS.CALLER)),
                         WaitingRefunds.MAX_PER_GROUP)
                 .union(DSL.select(REFUND_JOBS.ID)
                         .from(WaitingRefunds.joinRefunds(newestProposals(REVIEW_RESOLUTIONS.JOB_ID)))
@@ -146,7 +146,7 @@ public final class Reviews {
                 besides,
                 "uk_cases_once",
                 DSL.and(
-                        CASES.SCOPE.eq(refund.getScope()),
+                        CASES.CALLER.eq(refund.getCaller()),
                         CASES.PAYMENT_ID.eq(refund.getPaymentId()),
                         CASES.JOB_ID.eq(refund.getId())),
                 DSL.select(REVIEW_RESOLUTIONS.ID)
@@ -161,7 +161,7 @@ public final class Reviews {
             Condition whichCases,
             Select<Record1<Long>> proposalIds) {
         Condition inReview = REFUND_JOBS.STATE.isNotDistinctFrom(RefundState.MANUAL_REVIEW.word());
-        Condition visible = VisibleCallers.condition(PAYMENTS.SCOPE);
+        Condition visible = VisibleCallers.condition(PAYMENTS.CALLER);
         Table<?> chosen = proposalIds.asTable("chosen");
         Select<Record> all = selectOpenReview(
                         DSL.inline(OpenReview.PROPOSED),
@@ -171,21 +171,21 @@ public final class Reviews {
                 .from(chosen.straightJoin(REVIEW_RESOLUTIONS.forceIndex("PRIMARY"))
                         .on(REVIEW_RESOLUTIONS.ID.eq(chosen.field(REVIEW_RESOLUTIONS.ID)))
                         .straightJoin(PAYMENTS)
-                        .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                        .on(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                         .leftJoin(REFUND_JOBS)
                         .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID)))
                 .where(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING), inReview.not(), visible)
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT))
                 .and(Orphans.notExists(
                         CASES,
-                        isPayment(CASES.SCOPE, CASES.PAYMENT_ID),
+                        isPayment(CASES.CALLER, CASES.PAYMENT_ID),
                         CASES.ACCEPTED.isFalse(),
                         CASES.JOB_ID.isNotDistinctFrom(REVIEW_RESOLUTIONS.JOB_ID)));
         for (CaseReason reason : CaseReason.values()) {
             all = all.unionAll(selectOpenReview(CASES.REASON, CASES.AMOUNT_MINOR, CASES.OPENED_AT, waitingProposalId())
                     .from(CASES.forceIndex(casesIndex)
                             .straightJoin(PAYMENTS)
-                            .on(isPayment(CASES.SCOPE, CASES.PAYMENT_ID))
+                            .on(isPayment(CASES.CALLER, CASES.PAYMENT_ID))
                             .leftJoin(REFUND_JOBS)
                             .on(REFUND_JOBS.ID.eq(CASES.JOB_ID)))
                     .where(
@@ -207,7 +207,7 @@ public final class Reviews {
         return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
-                                .on(isPayment(REFUND_JOBS.SCOPE, REFUND_JOBS.PAYMENT_ID)))
+                                .on(isPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
                         .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(besides)), visible))
                 .asTable("reviews");
     }
@@ -219,7 +219,7 @@ public final class Reviews {
      */
     public record ProposalSummary(
             long id,
-            String scope,
+            String caller,
             @Nullable String operationKey,
             String paymentId,
             String provider,
@@ -243,10 +243,10 @@ public final class Reviews {
                         REFUND_JOBS.OPERATION_KEY)
                 .from(REVIEW_RESOLUTIONS)
                 .join(PAYMENTS)
-                .on(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .on(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                 .leftJoin(REFUND_JOBS)
                 .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
-                .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.SCOPE))
+                .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.CALLER))
                 .orderBy(REVIEW_RESOLUTIONS.ID)
                 .fetchInto(ProposalSummary.class));
     }
@@ -276,15 +276,15 @@ public final class Reviews {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }
 
-    private static Condition isPayment(Field<String> scope, Field<String> paymentId) {
-        return PAYMENTS.SCOPE.eq(scope).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
+    private static Condition isPayment(Field<String> caller, Field<String> paymentId) {
+        return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
     private static SelectSelectStep<Record> selectOpenReview(
             Field<String> reason, Field<Long> amount, Field<Instant> since, Field<Long> proposal) {
         return DSL.select(List.of(
                 DSL.coalesce(REFUND_JOBS.ID, DSL.inline(0L)).as("id"),
-                PAYMENTS.SCOPE,
+                PAYMENTS.CALLER,
                 REFUND_JOBS.OPERATION_KEY,
                 PAYMENTS.PAYMENT_ID,
                 PAYMENTS.PROVIDER,
@@ -303,7 +303,7 @@ public final class Reviews {
     private static Field<Long> waitingProposalId() {
         return DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
                 .from(REVIEW_RESOLUTIONS)
-                .where(isPayment(REVIEW_RESOLUTIONS.SCOPE, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                .where(isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
                 .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
                 .and(REVIEW_RESOLUTIONS.JOB_ID.isNotDistinctFrom(REFUND_JOBS.ID))
                 .and(REVIEW_RESOLUTIONS.ATTEMPT.isNotDistinctFrom(REFUND_JOBS.ATTEMPT)));

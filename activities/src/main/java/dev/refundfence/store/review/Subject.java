@@ -1,22 +1,22 @@
 package dev.refundfence.store.review;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 
 /** What a decision is about. */
 public sealed interface Subject {
 
-    Scope scope();
+    Caller caller();
 
     /** One refund. */
     record OfRefund(RefundKey key) implements Subject {
 
         @Override
-        public Scope scope() {
-            return key.scope();
+        public Caller caller() {
+            return key.caller();
         }
     }
 
     /** A payment, with its outflows and cases. */
-    record OfPayment(Scope scope, String paymentId) implements Subject {}
+    record OfPayment(Caller caller, String paymentId) implements Subject {}
 }

@@ -96,7 +96,7 @@ public final class WebhookGaps {
 
     private static Gap gap(DSLContext sql, String provider, DatabaseIdentityRecord loss) {
         Proposed waiting = sql.selectFrom(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.SCOPE.isNull(), REVIEW_RESOLUTIONS.PROVIDER.eq(provider))
+                .where(REVIEW_RESOLUTIONS.CALLER.isNull(), REVIEW_RESOLUTIONS.PROVIDER.eq(provider))
                 .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
                 .and(REVIEW_RESOLUTIONS.VERSION.eq(loss.getEpoch().toString()))
                 .fetchOne(row -> new Proposed(

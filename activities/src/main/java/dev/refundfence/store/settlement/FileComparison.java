@@ -106,7 +106,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
             Outflow counting =
-                    row != null && row.getScope() != null && Outflows.toOutflow(row).counts() ? Outflows.toOutflow(row) : null;
+                    row != null && row.getCaller() != null && Outflows.toOutflow(row).counts() ? Outflows.toOutflow(row) : null;
             compared.add(new ComparedRefund(here, everywhere.getOrDefault(id, here), found.get(id), counting));
         });
         return compared;
@@ -123,7 +123,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
                     everywhere.getOrDefault(id, here),
                     row == null ? null : Outflows.toOutflow(row),
                     row == null ? List.of() : Outflows.paymentIds(row),
-                    row == null || row.getScope() == null
+                    row == null || row.getCaller() == null
                             ? null
                             : RecordMatcher.toOutsideRefund(row, here.getFirst().amount()).inBooks()));
         });

@@ -47,14 +47,14 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     /** Selects a row of {@code refund_jobs} as a statement shows it, with the requested amount where the booked amount is null. */
     static SelectField<InBooks> selectInBooks(Field<Long> bookedMinor, Field<String> bookedCurrency) {
         return DSL.row(
-                        REFUND_JOBS.SCOPE,
+                        REFUND_JOBS.CALLER,
                         REFUND_JOBS.OPERATION_KEY,
                         REFUND_JOBS.PAYMENT_ID,
                         REFUND_JOBS.STATE,
                         DSL.coalesce(bookedMinor, REFUND_JOBS.AMOUNT_MINOR),
                         DSL.coalesce(bookedCurrency, REFUND_JOBS.CURRENCY))
-                .mapping((scope, key, paymentId, state, minor, currency) ->
-                        new InBooks(scope, key, paymentId, state, new Money(minor, currency)));
+                .mapping((caller, key, paymentId, state, minor, currency) ->
+                        new InBooks(caller, key, paymentId, state, new Money(minor, currency)));
     }
 
     /** Our refunds for these lines, by the line's refund id. They are matched by that id, else by our provider key, else by an outflow. */
@@ -99,7 +99,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
                 amounts.keySet());
         // Skip an outflow that never counted and has no proof: only the line of a failed refund has created it.
         outflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
-                .filter(row -> row.getScope() != null && (row.getCountedAt() != null || row.getProven() != null))
+                .filter(row -> row.getCaller() != null && (row.getCountedAt() != null || row.getProven() != null))
                 .forEach(row -> found.putIfAbsent(
                         row.getReference(), toOutsideRefund(row, Objects.requireNonNull(amounts.get(row.getReference())))));
         return found;
@@ -122,7 +122,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
         String state = outflow.isConfirmed() ? "succeeded" : outflow.counts() ? row.getState() : "failed";
         Money amount = Objects.requireNonNullElse(outflow.amount(), inFile);
         return new Refund(
-                new InBooks(row.getScope(), null, row.getPaymentId(), state, amount),
+                new InBooks(row.getCaller(), null, row.getPaymentId(), state, amount),
                 row.getReference(),
                 outflow.isConfirmed() ? row.getCountedAt() : null);
     }

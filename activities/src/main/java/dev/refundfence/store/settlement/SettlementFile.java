@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the same whenever the same bytes are uploaded for the same account
  * @param content what the file is
- * @param broughtBy the operator who uploaded it first
- * @param broughtAt when, by the database's clock
+ * @param uploadedBy the operator who uploaded it first
+ * @param uploadedAt when, by the database's clock
  * @param state {@link #STORING}, {@link #INTERRUPTED}, {@link #COMPARING} or {@link #DONE}
  * @param linesDone how many refund lines the current step has finished
  */
 public record SettlementFile(
-        long id, Content content, String broughtBy, Instant broughtAt, String state, long linesDone) {
+        long id, Content content, String uploadedBy, Instant uploadedAt, String state, long linesDone) {
 
     /** The file's lines are being stored. No comparison uses them yet. */
     public static final String STORING = "storing";

@@ -65,8 +65,8 @@ public final class SettlementFiles {
         int inserted = sql.insertInto(SETTLEMENT_FILES)
                 .set(sql.newRecord(SETTLEMENT_FILES, content))
                 .set(SETTLEMENT_FILES.PROVIDER_ACCOUNT, content.account())
-                .set(SETTLEMENT_FILES.BROUGHT_BY, operator)
-                .set(SETTLEMENT_FILES.BROUGHT_AT, DatabaseClock.NOW)
+                .set(SETTLEMENT_FILES.UPLOADED_BY, operator)
+                .set(SETTLEMENT_FILES.UPLOADED_AT, DatabaseClock.NOW)
                 .set(SETTLEMENT_FILES.PROGRESS_AT, DatabaseClock.NOW)
                 .onDuplicateKeyIgnore()
                 .execute();
@@ -227,8 +227,8 @@ public final class SettlementFiles {
                 .fetch(row -> new SettlementFile(
                         row.get(SETTLEMENT_FILES.ID),
                         row.into(Content.class),
-                        row.get(SETTLEMENT_FILES.BROUGHT_BY),
-                        row.get(SETTLEMENT_FILES.BROUGHT_AT),
+                        row.get(SETTLEMENT_FILES.UPLOADED_BY),
+                        row.get(SETTLEMENT_FILES.UPLOADED_AT),
                         state(row.into(SETTLEMENT_FILES), stoppedBefore),
                         row.get(SETTLEMENT_FILES.LINES_DONE)));
     }

@@ -105,7 +105,7 @@ public record Statement(
     }
 
     /** A refund in our records. {@code operationKey} is null if we did not send it, as for a refund in the provider's dashboard. */
-    public record InBooks(String scope, @Nullable String operationKey, String paymentId, String state, Money amount) {}
+    public record InBooks(String caller, @Nullable String operationKey, String paymentId, String state, Money amount) {}
 
     /** What an operator wrote about a difference. */
     public record Explanation(String by, String reason, Instant at) {}

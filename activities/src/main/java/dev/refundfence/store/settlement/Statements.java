@@ -185,18 +185,18 @@ public final class Statements {
     /** The end of the compared period. For an empty file it is now: all empty reports have the same bytes, and so share one stored file. */
     private static Instant periodUntil(SettlementFile file, Instant now) {
         return Objects.requireNonNullElse(
-                file.content().periodUntil(), file.content().refundLines() == 0 ? now : file.broughtAt());
+                file.content().periodUntil(), file.content().refundLines() == 0 ? now : file.uploadedAt());
     }
 
     private static Instant periodFrom(SettlementFile file, @Nullable Instant firstBooking) {
         return Objects.requireNonNullElse(
-                file.content().periodFrom(), Objects.requireNonNullElse(firstBooking, file.broughtAt()));
+                file.content().periodFrom(), Objects.requireNonNullElse(firstBooking, file.uploadedAt()));
     }
 
     /** The start of the search for absent refunds. Never before the account's first file, because no file covers the time before. */
     private Instant carryOverStart(SettlementFile file, Instant periodStart) {
         Instant firstFile = transactions.read(
-                sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.BROUGHT_AT)))
+                sql -> sql.select(DSL.min(DSL.coalesce(SETTLEMENT_FILES.PERIOD_FROM, SETTLEMENT_FILES.UPLOADED_AT)))
                         .from(SETTLEMENT_FILES)
                         .where(SettlementFiles.isStoredFileOf(file.content()))
                         .fetchSingle()

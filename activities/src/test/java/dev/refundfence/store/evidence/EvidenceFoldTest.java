@@ -135,7 +135,7 @@ class EvidenceFoldTest {
     }
 
     @Test
-    void an_unverified_observation_is_never_a_proof() {
+    void a_hint_is_never_a_proof() {
         for (ProviderOutcome hint : ALL) {
             for (ProviderOutcome current : ALL) {
                 ProviderOutcome folded = fold(List.of(observation(hint, false)), current);
@@ -175,8 +175,8 @@ class EvidenceFoldTest {
         return outcomes.stream().map(outcome -> observation(outcome, true)).toList();
     }
 
-    private static Observation observation(ProviderOutcome outcome, boolean verified) {
-        return new Observation(1, "event", null, outcome, outcome.namedRefundId(), verified);
+    private static Observation observation(ProviderOutcome outcome, boolean isProof) {
+        return new Observation(1, "event", null, outcome, outcome.namedRefundId(), isProof);
     }
 
     /** Every way to choose so many outcomes, each at most once. */

@@ -98,7 +98,7 @@ class DisputesAndOrphansTest {
         ProviderEvent event = new ProviderEvent(
                 refund + status,
                 new ProviderEvent.RefundRef(null, refund),
-                order -> new ProviderOutcome.Unknown(status),
+                send -> new ProviderOutcome.Unknown(status),
                 new Reply(status, null, "{}"));
         return ((InboxAnswer.Unmatched) events.store(LEDGER, event)).observationId();
     }

@@ -5,7 +5,7 @@ import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderEvent.RefundRef;
 import dev.refundfence.provider.ProviderOutcome;
@@ -70,18 +70,18 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_that_is_proof_by_contract_is_verified() {
+    void event_that_is_proof_by_contract_is_stored_as_proof() {
         Fence fence = store.sending();
         stored(PROVING, succeeded("proof-" + fence.jobId(), fence));
         assertThat(evidence(fence).observations().getFirst().isProof()).isTrue();
     }
 
     @Test
-    void event_is_read_against_what_was_ordered() {
+    void event_is_read_against_what_was_requested() {
         Fence fence = store.sending();
-        CallOrder[] asked = new CallOrder[1];
-        stored(HINTING, event("order-" + fence.jobId(), key(fence), order -> {
-            asked[0] = order;
+        SendRequest[] asked = new SendRequest[1];
+        stored(HINTING, event("order-" + fence.jobId(), key(fence), send -> {
+            asked[0] = send;
             return new Mismatch("amount_minor 7");
         }));
         assertThat(asked[0].amount().minor()).isEqualTo(1_500);
@@ -140,7 +140,7 @@ class EvidenceInboxTest {
         ProviderEvent event = event(
                 "late-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
-                order -> new ProviderOutcome.Failed("pr-" + closed.jobId(), "returned"));
+                send -> new ProviderOutcome.Failed("pr-" + closed.jobId(), "returned"));
         stored(HINTING, event);
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
         assertThat(store.rows.job(closed.jobId()).getState()).isEqualTo("succeeded");
@@ -154,7 +154,7 @@ class EvidenceInboxTest {
         ProviderEvent event = new ProviderEvent(
                 "id-" + closed.jobId(),
                 new RefundRef(null, "pr-" + closed.jobId()),
-                order -> new Succeeded("pr-" + closed.jobId()),
+                send -> new Succeeded("pr-" + closed.jobId()),
                 new Reply("OK", null, "{}"));
         stored(HINTING, event);
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
@@ -166,7 +166,7 @@ class EvidenceInboxTest {
         ProviderEvent event = event(
                 "same-" + closed.jobId(),
                 store.rows.job(closed.jobId()).getProviderKey(),
-                order -> new Succeeded("pr-" + closed.jobId()));
+                send -> new Succeeded("pr-" + closed.jobId()));
         stored(HINTING, event);
         assertThat(store.rows.job(closed.jobId()).getDueAt()).isNull();
         assertThat(store.rows.count(UNREAD_EVIDENCE, closed.jobId())).isZero();
@@ -174,13 +174,13 @@ class EvidenceInboxTest {
     }
 
     @Test
-    void event_about_an_unknown_refund_is_kept_unmatched_and_never_verified() {
+    void event_about_an_unknown_refund_is_kept_unmatched_and_is_never_proof() {
         String key = "k".repeat(128);
         ProviderEvent event = event(
-                "stranger-" + UUID.randomUUID(), key, order -> new Succeeded("never asked, for there is no order"));
+                "stranger-" + UUID.randomUUID(), key, send -> new Succeeded("never asked, for there is no order"));
         ProviderObservationsRecord row = row(unmatched(PROVING, event).observationId());
         assertThat(row.getJobId()).isNull();
-        assertThat(row.getVerified()).isFalse();
+        assertThat(row.getIsProof()).isFalse();
         assertThat(row.getOutcome()).isEqualTo("unknown");
         assertThat(row.getProviderKey()).isEqualTo("k".repeat(64));
         assertThat(row.getPayload()).isEqualTo("{}");
@@ -232,10 +232,10 @@ class EvidenceInboxTest {
     }
 
     private static ProviderEvent succeeded(String id, Fence fence) {
-        return event(id, key(fence), order -> StoreFixture.succeeded(fence));
+        return event(id, key(fence), send -> StoreFixture.succeeded(fence));
     }
 
-    private static ProviderEvent event(String id, String providerKey, Function<CallOrder, ProviderOutcome> meaning) {
+    private static ProviderEvent event(String id, String providerKey, Function<SendRequest, ProviderOutcome> meaning) {
         return new ProviderEvent(id, new RefundRef(providerKey, null), meaning, new Reply("OK", null, "{}"));
     }
 

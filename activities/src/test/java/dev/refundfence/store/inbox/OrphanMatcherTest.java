@@ -117,9 +117,9 @@ class OrphanMatcherTest {
         long first = told(LEDGER, null, "pr-nobodys");
         store.rows.execute(
                 "INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id,"
-                        + " outcome, verified, payload, received_at)"
+                        + " outcome, is_proof, payload, received_at)"
                         + " WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 100)"
-                        + " SELECT provider, provider_account, UUID(), kind, UUID(), outcome, verified, payload, received_at"
+                        + " SELECT provider, provider_account, UUID(), kind, UUID(), outcome, is_proof, payload, received_at"
                         + " FROM provider_observations, number, number more WHERE id = " + first);
         told(LEDGER, null, id);
         idTurnsUp(fence);
@@ -143,7 +143,7 @@ class OrphanMatcherTest {
         ProviderEvent event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new RefundRef(key, id),
-                order -> new Succeeded(id),
+                send -> new Succeeded(id),
                 new Reply("OK", null, "{}"));
         return ((Unmatched) new EvidenceInbox(store.transactions).store(teller, event)).observationId();
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReviewReason;
@@ -126,7 +126,7 @@ class CancellationsTest {
     @Test
     void refund_of_another_caller_is_not_found() {
         long job = store.accepted();
-        RefundKey foreign = new RefundKey(new Scope("other"), key(job).operationKey());
+        RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
         assertThat(store.cancels.cancel(foreign)).isEqualTo(new NotFound());
         assertThat(store.rows.job(job).getState()).isEqualTo("ready");
     }

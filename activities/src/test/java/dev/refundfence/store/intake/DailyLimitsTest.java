@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.operations.ConsistencyCheck;
@@ -25,7 +25,7 @@ class DailyLimitsTest {
         store.close();
     }
 
-    private String ask(RefundRequest request) {
+    private String ask(ValidRefundRequest request) {
         DailyLimits limits = new DailyLimits(Map.of("shop", Map.of("EUR", 1000L)));
         AcceptAnswer answer = StoreFixture.intake(store.transactions, StoreFixture::contract, limits, Map.of())
                 .accept(request);
@@ -51,8 +51,8 @@ class DailyLimitsTest {
     @Test
     void repeats_and_refusals_use_nothing_up_and_a_refused_key_is_accepted_on_the_next_day() {
         String payment = store.payment();
-        RefundRequest first = StoreFixture.request(payment, 900);
-        RefundRequest over = StoreFixture.request(payment, 101);
+        ValidRefundRequest first = StoreFixture.request(payment, 900);
+        ValidRefundRequest over = StoreFixture.request(payment, 101);
 
         assertThat(ask(StoreFixture.request(store.payment(100, "EUR"), 500))).isEqualTo("exceeds_refundable");
         assertThat(ask(first)).isEqualTo("Accepted");

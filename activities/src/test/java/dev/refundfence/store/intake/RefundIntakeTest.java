@@ -12,8 +12,8 @@ import dev.refundfence.refund.AcceptAnswer.Accepted;
 import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
 import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.AcceptAnswer.Refused;
-import dev.refundfence.refund.RefundRequest;
-import dev.refundfence.refund.RefundRequest.Extras;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.refund.ValidRefundRequest.Extras;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
@@ -43,7 +43,7 @@ class RefundIntakeTest {
 
     @Test
     void accepted_refund_is_ready_at_once_and_its_amount_is_reserved() {
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         Accepted accepted = (Accepted) store.acceptances.accept(request);
         assertThat(accepted.refund().provider()).isEqualTo("ledger");
         assertThat(accepted.refund().state()).isEqualTo(RefundState.READY);
@@ -58,7 +58,7 @@ class RefundIntakeTest {
 
     @Test
     void same_request_again_gets_the_same_refund_and_reserves_nothing() {
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         Accepted first = (Accepted) store.acceptances.accept(request);
         AlreadyAccepted again = (AlreadyAccepted) store.acceptances.accept(request);
         long job = first.refund().jobId();
@@ -69,8 +69,8 @@ class RefundIntakeTest {
     @Test
     void reason_and_labels_are_not_part_of_the_meaning_and_the_first_ones_stay() {
         String payment = store.payment();
-        RefundRequest first = with(StoreFixture.request("k-labels", payment, eur(1_500)), "broken", "red");
-        RefundRequest other = with(StoreFixture.request("k-labels", payment, eur(1_500)), "late", "blue");
+        ValidRefundRequest first = with(StoreFixture.request("k-labels", payment, eur(1_500)), "broken", "red");
+        ValidRefundRequest other = with(StoreFixture.request("k-labels", payment, eur(1_500)), "late", "blue");
         long job = ((Accepted) store.acceptances.accept(first)).refund().jobId();
         assertThat(store.acceptances.accept(other)).isInstanceOf(AlreadyAccepted.class);
         assertThat(store.rows.job(job).getReason()).isEqualTo("broken");
@@ -79,7 +79,7 @@ class RefundIntakeTest {
 
     @Test
     void outgoing_event_holds_neither_the_reason_nor_the_labels() {
-        RefundRequest request = with(StoreFixture.request(store.payment(), 1_500), "for Ms Miller", "secret");
+        ValidRefundRequest request = with(StoreFixture.request(store.payment(), 1_500), "for Ms Miller", "secret");
         long job = ((Accepted) store.acceptances.accept(request)).refund().jobId();
         String payload = store.transactions.read(sql ->
                 sql.fetchSingle(OUTBOX_EVENTS, OUTBOX_EVENTS.JOB_ID.eq(job)).getPayload());
@@ -92,9 +92,9 @@ class RefundIntakeTest {
     @Test
     void same_key_with_another_amount_is_a_conflict_and_stores_nothing() {
         String payment = store.payment();
-        RefundRequest first = StoreFixture.request("k-conflict", payment, eur(1_500));
+        ValidRefundRequest first = StoreFixture.request("k-conflict", payment, eur(1_500));
         long job = ((Accepted) store.acceptances.accept(first)).refund().jobId();
-        RefundRequest other = StoreFixture.request("k-conflict", payment, eur(1_600));
+        ValidRefundRequest other = StoreFixture.request("k-conflict", payment, eur(1_600));
         assertThat(store.acceptances.accept(other)).isEqualTo(new Conflict(first.hash(), other.hash()));
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
     }
@@ -149,7 +149,7 @@ class RefundIntakeTest {
     @Test
     void stored_refusal_stays_after_the_balance_changed() {
         String payment = store.payment();
-        RefundRequest tooMuch = StoreFixture.request(payment, 10_001);
+        ValidRefundRequest tooMuch = StoreFixture.request(payment, 10_001);
         Refused refused = (Refused) store.acceptances.accept(tooMuch);
         assertThat(refused.code()).isEqualTo(RefusalCode.EXCEEDS_REFUNDABLE);
         store.asOwner("UPDATE payments SET captured_minor = 20000 WHERE payment_id = '" + payment + "'");
@@ -165,7 +165,7 @@ class RefundIntakeTest {
     void disputed_payment_is_named_before_its_balance_and_the_refusal_is_stored() {
         String payment = store.payment();
         store.rows.dispute(payment);
-        RefundRequest request = StoreFixture.request(payment, 10_001);
+        ValidRefundRequest request = StoreFixture.request(payment, 10_001);
         assertThat(store.acceptances.accept(request))
                 .isInstanceOfSatisfying(
                         Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.PAYMENT_DISPUTED));
@@ -186,7 +186,7 @@ class RefundIntakeTest {
 
     @Test
     void same_key_at_the_same_time_is_accepted_once() {
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         List<AcceptAnswer> answers = Together.run(IntStream.range(0, 12)
                 .mapToObj(i -> Together.call(() -> store.acceptances.accept(request)))
                 .toList());
@@ -198,7 +198,7 @@ class RefundIntakeTest {
 
     @Test
     void same_refusal_at_the_same_time_is_stored_once() {
-        RefundRequest request = StoreFixture.request(store.payment(), 10_001);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
         List<AcceptAnswer> answers = Together.run(IntStream.range(0, 12)
                 .mapToObj(i -> Together.call(() -> store.acceptances.accept(request)))
                 .toList());
@@ -209,7 +209,7 @@ class RefundIntakeTest {
     @Test
     void provider_that_is_not_configured_here_is_named_and_refuses_nothing_for_ever() {
         RefundIntake elsewhere = StoreFixture.intake(store.transactions, provider -> null);
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         assertThat(elsewhere.accept(request)).isInstanceOfSatisfying(Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(RefusalCode.PROVIDER_UNKNOWN);
             assertThat(refused.message()).contains("refunds.providers.ledger");
@@ -218,7 +218,7 @@ class RefundIntakeTest {
         assertThat(elsewhere.accept(request)).isInstanceOf(AlreadyAccepted.class);
     }
 
-    private static void assertRefused(RefundRequest request, RefusalCode code) {
+    private static void assertRefused(ValidRefundRequest request, RefusalCode code) {
         assertThat(store.acceptances.accept(request))
                 .isInstanceOfSatisfying(Refused.class, r -> assertThat(r.code()).isEqualTo(code));
         int stored = store.transactions.read(sql -> sql.fetchCount(
@@ -227,8 +227,8 @@ class RefundIntakeTest {
         assertThat(stored).isZero();
     }
 
-    private static RefundRequest with(RefundRequest request, String reason, String colour) {
-        return new RefundRequest(
+    private static ValidRefundRequest with(ValidRefundRequest request, String reason, String colour) {
+        return new ValidRefundRequest(
                 request.key(),
                 request.paymentId(),
                 request.amount(),

@@ -12,7 +12,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -21,7 +21,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.store.Rows;
@@ -223,7 +223,7 @@ class AdmissionsTest {
         admissions.admitDueWork();
         Instant afterAdmission = paidUntil();
 
-        store.rows.execute("UPDATE provider_controls SET calls_per_second = 25");
+        store.rows.execute("UPDATE provider_controls SET requests_per_second = 25");
         admissions.admitDueWork();
 
         assertThat(paidUntil()).isBefore(afterAdmission.minusSeconds(600));
@@ -268,7 +268,7 @@ class AdmissionsTest {
 
     @Test
     void a_cancel_that_had_to_wait_for_the_database_is_carried_out_although_the_refund_is_held() {
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         store.acceptances.accept(request, "ann");
         admitted().forEach(this::claim);
         store.transactions.witnesses().renewLease(System.nanoTime(), Duration.ZERO);
@@ -353,9 +353,9 @@ class AdmissionsTest {
 
     @Test
     void a_new_refund_starts_at_once_only_while_nothing_waits() {
-        List<RefundRequest> started = new ArrayList<>();
+        List<ValidRefundRequest> started = new ArrayList<>();
         RefundIntake intake = startingAtOnce(started::add);
-        RefundRequest first = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest first = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
 
         intake.accept(first);
@@ -370,7 +370,7 @@ class AdmissionsTest {
         assertThat(started).containsExactly(first);
     }
 
-    private RefundIntake startingAtOnce(Consumer<RefundRequest> start) {
+    private RefundIntake startingAtOnce(Consumer<ValidRefundRequest> start) {
         return new RefundIntake(
                 store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of(), admissions, start);
     }
@@ -378,7 +378,7 @@ class AdmissionsTest {
     @Test
     void repeated_requests_use_none_of_the_limit() {
         RefundIntake intake = startingAtOnce(request -> {});
-        RefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
         admissions.admitDueWork();
         intake.accept(request);
         double held = balances.balanceOf(LEDGER);
@@ -433,10 +433,10 @@ class AdmissionsTest {
             long like = large.accepted();
             // 4,096 each: due, due next month, and closed.
             large.rows.execute("""
-                    INSERT INTO refund_jobs (scope, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
+                    INSERT INTO refund_jobs (caller, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
                         amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, closed_at)
                     WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 64)
-                    SELECT scope, UUID(), request_hash, payment_id, provider, provider_account, UUID(), amount_minor, currency, kind.state,
+                    SELECT caller, UUID(), request_hash, payment_id, provider, provider_account, UUID(), amount_minor, currency, kind.state,
                         next_action, kind.lane, UTC_TIMESTAMP(6) + INTERVAL due HOUR, created_at, updated_at, IF(due IS NULL, created_at, NULL)
                     FROM refund_jobs, number, number more, (SELECT 'ready' AS state, 'bulk' AS lane, -1 AS due
                         UNION SELECT 'ready', 'poll', 720 UNION SELECT 'cancelled', 'no_call', NULL) kind""");
@@ -466,16 +466,16 @@ class AdmissionsTest {
     }
 
     /** Accepts refunds with the keys {@code name-0}, {@code name-1} and so on, and returns their ids. */
-    private List<Long> accept(String caller, String name, int count, boolean bulk) {
-        Scope scope = new Scope(caller);
+    private List<Long> accept(String callerName, String name, int count, boolean bulk) {
+        Caller caller = new Caller(callerName);
         store.paymentIntake.register(
-                new Payment(scope, name, new Payment.ProviderRef(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
+                new Payment(caller, name, new Payment.ProviderRef(LEDGER, ACCOUNT, name), new Money(10_000, "EUR")));
         return IntStream.range(0, count)
-                .mapToObj(n -> new RefundRequest(
-                        new RefundKey(scope, new OperationKey(name + "-" + n)),
+                .mapToObj(n -> new ValidRefundRequest(
+                        new RefundKey(caller, new OperationKey(name + "-" + n)),
                         name,
                         new Money(100, "EUR"),
-                        new RefundRequest.Extras(null, Map.of(), bulk)))
+                        new ValidRefundRequest.Extras(null, Map.of(), bulk)))
                 .map(request -> ((AcceptAnswer.Accepted) store.acceptances.accept(request))
                         .refund()
                         .jobId())
@@ -524,7 +524,7 @@ class AdmissionsTest {
 
     private void limit(double perSecond) {
         store.rows.execute(
-                "INSERT INTO provider_controls (provider, calls_per_second, changed_by, changed_at) VALUES ('ledger', "
+                "INSERT INTO provider_controls (provider, requests_per_second, changed_by, changed_at) VALUES ('ledger', "
                         + perSecond + ", 'test', UTC_TIMESTAMP(6))");
     }
 

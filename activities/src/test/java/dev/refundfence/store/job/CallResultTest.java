@@ -51,7 +51,7 @@ class CallResultTest {
                 .isEqualTo("succeeded");
         var row = store.transactions.read(
                 sql -> sql.fetchSingle(PROVIDER_OBSERVATIONS, PROVIDER_OBSERVATIONS.JOB_ID.eq(fence.jobId())));
-        assertThat(row.getVerified()).isTrue();
+        assertThat(row.getIsProof()).isTrue();
         assertThat(row.getProviderKey()).isEqualTo(store.rows.job(fence.jobId()).getProviderKey());
         assertThat(row.getPayload()).isEqualTo("{\"ok\":true}");
     }

@@ -165,7 +165,7 @@ class ClaimsTest {
         var calls = new FencedCalls(
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
 
-        assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), PaymentRead.NOT_READ, 0, order -> "request"))
+        assertThat(calls.begin(claim.fence(), claim.refund().nextAction(), PaymentRead.NOT_READ, 0, send -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
         return store.writes.write(claim.fence()).refund().state();
     }

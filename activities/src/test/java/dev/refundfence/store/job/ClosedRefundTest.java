@@ -6,7 +6,7 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.operations.ConsistencyCheck;
@@ -101,7 +101,7 @@ class ClosedRefundTest {
 
     @Test
     void evidence_against_a_refusal_does_not_change_the_refusal_that_the_caller_gets() {
-        RefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
+        ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
         AcceptAnswer refused = store.acceptances.accept(tooMuch);
         long job = store.rows.jobId(tooMuch.key());
 

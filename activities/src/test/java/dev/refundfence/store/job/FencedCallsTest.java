@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
@@ -53,13 +53,13 @@ class FencedCallsTest {
     }
 
     @Test
-    void first_send_is_begun_with_the_order_from_the_row_and_its_request_is_stored() {
+    void first_send_is_begun_with_the_values_from_the_row_and_its_request_is_stored() {
         Fence fence = store.held();
         Begun begun = (Begun) store.begin(fence, NextAction.SEND);
-        CallOrder order = begun.order();
-        assertThat(order.sentRequest()).isEqualTo("request of " + order.providerKey());
-        assertThat(order.providerPaymentId()).startsWith("debit-pay-");
-        assertThat(order.amount()).hasToString("15.00 EUR");
+        SendRequest send = begun.send();
+        assertThat(send.sentRequest()).isEqualTo("request of " + send.providerKey());
+        assertThat(send.providerPaymentId()).startsWith("debit-pay-");
+        assertThat(send.amount()).hasToString("15.00 EUR");
 
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt())
                 .isEqualTo(store.rows.attempt(fence).getCalledAt())
@@ -119,9 +119,9 @@ class FencedCallsTest {
                 store.transactions, StoreFixture::contract, provider -> "acct_other", StoreFixture.BEGIN_WITHIN);
         Fence send = store.held();
         Fence lookUp = store.takenOver(store.held());
-        assertThat(other.begin(send, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> ""))
+        assertThat(other.begin(send, NextAction.SEND, PaymentRead.NOT_READ, 0, sendRequest -> ""))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
-        assertThat(other.begin(lookUp, NextAction.RECONCILE, PaymentRead.NOT_READ, 0, order -> ""))
+        assertThat(other.begin(lookUp, NextAction.RECONCILE, PaymentRead.NOT_READ, 0, sendRequest -> ""))
                 .satisfies(AnswerWord.stoppedBy(StopReason.WRONG_ACCOUNT));
     }
 
@@ -161,8 +161,8 @@ class FencedCallsTest {
     @Test
     void resend_is_the_first_request_to_the_byte() {
         Fence again = resending(new Unknown("timeout"));
-        Begun begun = (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "rendered anew");
-        assertThat(begun.order().sentRequest()).startsWith("request of ");
+        Begun begun = (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "rendered anew");
+        assertThat(begun.send().sentRequest()).startsWith("request of ");
     }
 
     @Test
@@ -206,13 +206,13 @@ class FencedCallsTest {
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request");
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request");
         if (answer instanceof BeginAnswer.ReadFirst) {
             store.rows.goesBy(fence.jobId(), during + " SECOND");
             Money plenty =
                     new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
             var shown = new PaymentRead.Described(plenty, null, false, PaymentRead.RefundCoverage.EXPLAINED);
-            answer = calls.begin(fence, NextAction.SEND, shown, 0, order -> "request");
+            answer = calls.begin(fence, NextAction.SEND, shown, 0, send -> "request");
         }
 
         assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
@@ -227,7 +227,7 @@ class FencedCallsTest {
         FencedCalls calls =
                 new FencedCalls(store.transactions, any -> slow, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
 
-        assertThat(calls.begin(store.held(), NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request"))
+        assertThat(calls.begin(store.held(), NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
     }
 
@@ -237,7 +237,7 @@ class FencedCallsTest {
                 store.transactions, StoreFixture::contract, StoreFixture::account, CallLimits.BEGIN_WITHIN);
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), "6 SECOND");
-        assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request"))
+        assertThat(prompt.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
         RefundStatus refund = store.writes.write(fence).refund();
         assertThat(refund.nextAction()).isEqualTo(NextAction.SEND);

@@ -239,7 +239,7 @@ class FencedWritesTest {
     @Test
     void copy_that_was_refused_is_not_believed_over_one_that_began() {
         Fence fence = store.held();
-        assertThat(store.calls.begin(fence, SEND, PaymentRead.NOT_READ, 0, order -> null))
+        assertThat(store.calls.begin(fence, SEND, PaymentRead.NOT_READ, 0, send -> null))
                 .isInstanceOf(Refused.class);
         store.begin(fence, SEND);
         RefundStatus refund = store.writes.write(fence).refund();

@@ -180,7 +180,7 @@ class LostCommitsTest {
                 new FencedCalls(store.transactions, any -> listing, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         store.rows.isDue(job);
 
-        assertThat(calls.begin(store.claimed(job), SEND, PaymentRead.NOT_READ, 0, order -> "request"))
+        assertThat(calls.begin(store.claimed(job), SEND, PaymentRead.NOT_READ, 0, send -> "request"))
                 .isInstanceOf(BeginAnswer.ReadFirst.class);
     }
 
@@ -469,7 +469,7 @@ class LostCommitsTest {
         var calls = new FencedCalls(store.transactions, any -> blind, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         Fence fence = store.claimed(story.equals("accepted before") ? older : store.accepted());
 
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request");
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request");
 
         assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
     }

@@ -68,7 +68,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
 
     private String begin(Operation.Holder holder) {
         BeginAnswer answer = session.calls.begin(
-                fence(holder), kind(holder), PaymentRead.NOT_READ, 0, order -> "request of " + order.providerKey());
+                fence(holder), kind(holder), PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
         return AnswerWord.of(answer);
     }
 
@@ -180,7 +180,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 new ProviderEvent(
                         refund.id + "-" + event,
                         new ProviderEvent.RefundRef(refund.providerKey, null),
-                        order -> outcome,
+                        send -> outcome,
                         WORDS));
         refund.told(event, ((InboxAnswer.Matched) answer).observationId());
         return "stored";

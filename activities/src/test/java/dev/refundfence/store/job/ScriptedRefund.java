@@ -17,7 +17,7 @@ import dev.refundfence.model.Event;
 import dev.refundfence.model.Operation;
 import dev.refundfence.model.Snapshot;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
 import dev.refundfence.rules.Outflow.State;
@@ -64,7 +64,7 @@ final class ScriptedRefund {
     private final Map<Long, Event> events = new ConcurrentHashMap<>();
 
     ScriptedRefund(StoreFixture store) {
-        RefundRequest request = StoreFixture.request(store.payment(), AMOUNT);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), AMOUNT);
         id = ((AcceptAnswer.Accepted) store.acceptances.accept(request))
                 .refund()
                 .jobId();
@@ -100,7 +100,7 @@ final class ScriptedRefund {
                 .select(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, DIFFERENCES, DatabaseClock.NOW)
                 .from(REFUND_JOBS)
                 .join(PAYMENTS)
-                .on(PAYMENTS.SCOPE.eq(REFUND_JOBS.SCOPE).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
+                .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER).and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
                 .where(REFUND_JOBS.ID.eq(id))
                 .fetchSingle();
         List<Snapshot.Claim> given = sql.selectFrom(REFUND_ATTEMPTS)
@@ -109,7 +109,7 @@ final class ScriptedRefund {
                 .fetch(attempt -> claim(attempt, outcome(sql, attempt)));
         Map<String, State> outflows = sql.select(OUTFLOWS.REFERENCE, OUTFLOWS.STATE)
                 .from(OUTFLOWS)
-                .where(OUTFLOWS.SCOPE.eq(row.get(REFUND_JOBS.SCOPE)))
+                .where(OUTFLOWS.CALLER.eq(row.get(REFUND_JOBS.CALLER)))
                 .and(OUTFLOWS.PAYMENT_ID.eq(row.get(REFUND_JOBS.PAYMENT_ID)))
                 .fetchMap(OUTFLOWS.REFERENCE, outflow -> Worded.parse(State.class, outflow.value2()));
         return new Snapshot(

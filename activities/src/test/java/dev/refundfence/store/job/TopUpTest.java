@@ -359,7 +359,7 @@ class TopUpTest {
     }
 
     private BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, order -> "request of " + order.providerKey());
+        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
     }
 
     private void topUp() {

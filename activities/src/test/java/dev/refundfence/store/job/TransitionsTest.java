@@ -13,7 +13,7 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Explanation;
@@ -233,7 +233,7 @@ class TransitionsTest {
     }
 
     private static long refused() {
-        RefundRequest request = StoreFixture.request(store.payment(), 10_001);
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
         store.acceptances.accept(request);
         return store.rows.jobId(request.key());
     }

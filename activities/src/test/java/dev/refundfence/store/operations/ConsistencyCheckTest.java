@@ -74,11 +74,11 @@ class ConsistencyCheckTest {
     void false_excess_and_a_refund_without_its_payment_are_named() {
         String payment = store.payment();
         store.accepted(payment);
-        store.asOwner("UPDATE payments SET excess_minor = 7, scope = 'lost' WHERE payment_id = '" + payment + "'");
+        store.asOwner("UPDATE payments SET excess_minor = 7, caller = 'lost' WHERE payment_id = '" + payment + "'");
 
         assertThat(books.findInconsistencies()).extracting(Inconsistency::what).contains("excess_minor", "number of payments");
 
-        store.asOwner("UPDATE payments SET excess_minor = 0, scope = 'shop' WHERE scope = 'lost'");
+        store.asOwner("UPDATE payments SET excess_minor = 0, caller = 'shop' WHERE caller = 'lost'");
     }
 
     @Test

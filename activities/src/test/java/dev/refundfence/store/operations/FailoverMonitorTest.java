@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
@@ -293,7 +293,7 @@ class FailoverMonitorTest {
             })
     void loss_of_any_unusual_commit_stops_the_next_send_and_no_later_one_hides_it(String commit) {
         String payment = store.payment();
-        String scope = StoreFixture.request(payment, 1).key().scope().value();
+        String caller = StoreFixture.request(payment, 1).key().caller().value();
         RefundKey cancelled = store.rows.key(store.accepted());
         store.cancels.cancel(cancelled);
         Object before = store.transactions.read(sql -> sql.fetchValue("SELECT beat FROM heartbeats"));
@@ -306,9 +306,9 @@ class FailoverMonitorTest {
             case "review" -> store.inReview();
             case "automatic pause" -> controls.pauseAutomatically("credentials_refused", "other");
             case "pause" -> controls.change("other", Change.PAUSE, ADA);
-            case "dispute" -> store.disputes.setDisputed(new Scope(scope), payment, true);
+            case "dispute" -> store.disputes.setDisputed(new Caller(caller), payment, true);
             case "registration" -> store.payment();
-            default -> store.transactions.write(sql -> StoreFixture.recount(sql, scope, payment));
+            default -> store.transactions.write(sql -> StoreFixture.recount(sql, caller, payment));
         }
         store.rows.execute("UPDATE heartbeats SET beat = " + before);
 

@@ -245,7 +245,7 @@ class HeartbeatGapTest {
         assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
         assertThat(store.transactions.<Object>read(sql -> sql.fetchValue(
                         "SELECT COUNT(*) FROM database_identity WHERE lost_from < UTC_TIMESTAMP() - INTERVAL 8 HOUR"
-                                + " AND cancels_lost_until > UTC_TIMESTAMP() AND silent_since IS NULL")))
+                                + " AND cancels_lost_until > UTC_TIMESTAMP() AND heartbeat_gap_from IS NULL")))
                 .isEqualTo(1L);
     }
 

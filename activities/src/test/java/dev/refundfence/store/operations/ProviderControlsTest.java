@@ -125,7 +125,7 @@ class ProviderControlsTest {
                 .as("who paused, and since when")
                 .extracting(ProviderControl::changedBy, ProviderControl::changedAt)
                 .containsExactly("ada", both.changedAt());
-        assertThat(both.callsPerSecond()).isEqualTo(12.5);
+        assertThat(both.requestsPerSecond()).isEqualTo(12.5);
         assertThat(both.sendsPaused()).isTrue();
         assertThat(switches.change("ledger-two", new Change(null, 3.0, null), ADA)
                         .sendsPaused())

@@ -176,7 +176,7 @@ class StandstillsTest {
         store.rows.execute("UPDATE refund_jobs SET state = 'cancelled', next_run_at = NULL, closed_at = created_at"
                 + " WHERE id % 2 = 0");
         store.rows.execute("INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, job_id,"
-                + " outcome, verified, payload, received_at) SELECT provider, provider_account, id, 'event', id, 'pending',"
+                + " outcome, is_proof, payload, received_at) SELECT provider, provider_account, id, 'event', id, 'pending',"
                 + " FALSE, '', " + LONG_AGO + " FROM refund_jobs");
         store.asOwner("ANALYZE TABLE refund_jobs, provider_observations");
         tryOnce(store.accepted(), NextAction.SEND, new ProviderOutcome.NotSent("connection refused"));

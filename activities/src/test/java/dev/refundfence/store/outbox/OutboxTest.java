@@ -4,7 +4,7 @@ import static dev.refundfence.schema.Tables.OUTBOX_EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.schema.tables.records.OutboxEventsRecord;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.Rows;
@@ -193,13 +193,13 @@ class OutboxTest {
     void a_caller_gets_only_its_own_events() {
         store.accepted();
 
-        assertThat(outbox.takeDue(new Scope("other"), 10, HOLD)).isEmpty();
+        assertThat(outbox.takeDue(new Caller("other"), 10, HOLD)).isEmpty();
         assertThat(outbox.takeDue(StoreFixture.SHOP, 10, HOLD)).isNotEmpty();
     }
 
     /** Two events a refund, and the second never goes before the first. */
     private static void tenThousandWait(int dueIn) {
-        store.rows.execute("INSERT INTO outbox_events (scope, event_id, job_id, type, payload, created_at, next_try_at)"
+        store.rows.execute("INSERT INTO outbox_events (caller, event_id, job_id, type, payload, created_at, next_try_at)"
                 + " WITH RECURSIVE digit (d) AS (SELECT 0 UNION ALL SELECT d + 1 FROM digit WHERE d < 9)"
                 + " SELECT 'shop', UUID(), 1000000 + a.d + 10 * b.d + 100 * c.d + 1000 * (e.d DIV 2), 'refund.accepted', '{}',"
                 + " UTC_TIMESTAMP(6), UTC_TIMESTAMP(6) + INTERVAL " + dueIn + " SECOND"

@@ -6,7 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
@@ -175,7 +175,7 @@ class DisputesTest {
     }
 
     private long selectsOfAClaim(Transactions session, String key) {
-        RefundRequest request = StoreFixture.request(key, "pay", new Money(5, "EUR"));
+        ValidRefundRequest request = StoreFixture.request(key, "pay", new Money(5, "EUR"));
         store.acceptances.accept(request);
         var claims =
                 new Claims(session, new Claims.Holder("worker-1", any -> Duration.ofMinutes(1)), StoreFixture::account);

@@ -78,6 +78,6 @@ class PaymentLockTest {
 
     private static void lockPaymentOf(DSLContext sql, long job) {
         RefundJobsRecord row = store.rows.job(job);
-        LockedPayment.lockExisting(sql, row.getScope(), row.getPaymentId());
+        LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId());
     }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.ExpectedVersion;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.OperatorActions;
@@ -84,8 +84,8 @@ class AuditLogTest {
 
     private static void decideRequests() {
         Approver approvals = new Approver(store.transactions);
-        RefundRequest owed = StoreFixture.request(store.payment(), 900);
-        RefundRequest mistaken = StoreFixture.request(store.payment(), 800);
+        ValidRefundRequest owed = StoreFixture.request(store.payment(), 900);
+        ValidRefundRequest mistaken = StoreFixture.request(store.payment(), 800);
         store.acceptances.accept(owed, "ann");
         approvals.approve(approvals.look(owed.key()), "bob");
         store.acceptances.accept(mistaken, "ann");
@@ -111,7 +111,7 @@ class AuditLogTest {
     private static void dismissOrphans() {
         store.rows.execute(
                 "INSERT INTO provider_observations (id, provider, provider_account, dedup_key, kind,"
-                        + " provider_refund_id, outcome, verified, payload, received_at) SELECT n, 'ledger', 'default', n, 'event',"
+                        + " provider_refund_id, outcome, is_proof, payload, received_at) SELECT n, 'ledger', 'default', n, 'event',"
                         + " CONCAT('re_', n), 'unknown', FALSE, '', UTC_TIMESTAMP() FROM (SELECT 9000001 AS n UNION SELECT 9000002) two");
         new Reviews(store.transactions).dismissOrphans(List.of(9_000_001L, 9_000_002L), "cy", "by hand");
     }
@@ -153,7 +153,7 @@ class AuditLogTest {
                         "bob reject_resolution send: not owed",
                         "cy import_settlement ledger, may.csv: taken although it is empty",
                         "ann pause ledger: incident",
-                        "bob set_rate_limit ledger, 2.5 calls a second: slower",
+                        "bob set_rate_limit ledger, 2.5 requests a second: slower",
                         "bob resume ledger, paused by ann: incident: over",
                         "cy dismiss_orphan ledger, re_9000001: by hand",
                         "cy dismiss_orphan ledger, re_9000002: by hand",
@@ -205,7 +205,7 @@ class AuditLogTest {
     @Test
     void decision_about_a_payment_names_the_payment_and_its_own_amount() {
         assertThat(log.page(new Filter(null, "reject_resolution", null, null, null), null, 100))
-                .extracting(Entry::scope, Entry::operationKey, Entry::paymentId, Entry::amount)
+                .extracting(Entry::caller, Entry::operationKey, Entry::paymentId, Entry::amount)
                 .contains(tuple("shop", null, transferredFrom, new Money(700, "EUR")));
     }
 

@@ -2,7 +2,7 @@ package dev.refundfence.store.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PageCursor;
@@ -40,7 +40,7 @@ class RefundSearchTest {
         store = StoreFixture.shared();
         search = new RefundSearch(store.transactions);
         store.rows.execute("""
-                INSERT INTO refund_jobs (id, scope, operation_key, request_hash, payment_id, provider, provider_account,
+                INSERT INTO refund_jobs (id, caller, operation_key, request_hash, payment_id, provider, provider_account,
                     provider_key, amount_minor, currency, state, next_action, provider_refund_id, created_at,
                     updated_at, closed_at)
                 WITH RECURSIVE hundred (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM hundred WHERE i < 109),
@@ -55,18 +55,18 @@ class RefundSearchTest {
                     closed_at = DATE(created_at) + INTERVAL id % 30 HOUR
                 WHERE state = 'succeeded'""");
         store.rows.execute("""
-                INSERT INTO outflows (provider, provider_account, kind, reference, scope, payment_id, job_id, source, state,
+                INSERT INTO outflows (provider, provider_account, kind, reference, caller, payment_id, job_id, source, state,
                     booked_at)
-                SELECT provider, provider_account, 'refund', provider_refund_id, scope, payment_id, id, 'send', 'confirmed', closed_at
+                SELECT provider, provider_account, 'refund', provider_refund_id, caller, payment_id, id, 'send', 'confirmed', closed_at
                 FROM refund_jobs WHERE state = 'succeeded'""");
         store.rows.execute("""
-                INSERT INTO payments (scope, payment_id, provider, provider_account, provider_payment_id, currency,
+                INSERT INTO payments (caller, payment_id, provider, provider_account, provider_payment_id, currency,
                     captured_minor, created_at)
-                SELECT DISTINCT scope, payment_id, provider, 'default', CONCAT('pi_', scope, payment_id), 'EUR', 1, '2026-03-01'
+                SELECT DISTINCT caller, payment_id, provider, 'default', CONCAT('pi_', caller, payment_id), 'EUR', 1, '2026-03-01'
                 FROM refund_jobs""");
         store.rows.execute("""
                 INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome,
-                    verified, payload, received_at, bank_reference)
+                    is_proof, payload, received_at, bank_reference)
                 VALUES ('ledger', 'default', 'e', 'event', 're_41', 'unknown', FALSE, '', '2026-03-01', '74012345678901234567890')""");
     }
 
@@ -128,17 +128,17 @@ class RefundSearchTest {
                 .isEmpty();
         assertThat(search.payments("pi_kioskpay-3"))
                 .singleElement()
-                .satisfies(found -> assertThat(found.payment().scope().value()).isEqualTo("kiosk"));
+                .satisfies(found -> assertThat(found.payment().caller().value()).isEqualTo("kiosk"));
     }
 
     @Test
     void neither_newer_nor_failed_refunds_of_a_payment_hide_one_of_the_same_amount() {
         RefundQueries queries = new RefundQueries(store.transactions);
 
-        assertThat(queries.paidOrOpen(new Scope("shop"), "pay-3", 200_003L, 1))
+        assertThat(queries.paidOrOpen(new Caller("shop"), "pay-3", 200_003L, 1))
                 .extracting(RefundDetails.Refund::operationKey)
                 .containsExactly("r-3");
-        assertThat(queries.paidOrOpen(new Scope("shop"), "pay-10", 1_500, 1)).isEmpty();
+        assertThat(queries.paidOrOpen(new Caller("shop"), "pay-10", 1_500, 1)).isEmpty();
     }
 
     static Stream<Arguments> filters() {
@@ -146,7 +146,7 @@ class RefundSearchTest {
         return Stream.of(
                 Arguments.of(
                         new RefundFilter(null, Set.of(), "stripe", "kiosk", "JPY", false, null, null, Ids.ANY),
-                        "j.provider = 'stripe' AND j.scope = 'kiosk' AND j.currency = 'JPY'"),
+                        "j.provider = 'stripe' AND j.caller = 'kiosk' AND j.currency = 'JPY'"),
                 Arguments.of(
                         new RefundFilter(
                                 null, Set.of(RefundState.SUCCEEDED), "stripe", null, "KWD", false, null, null, Ids.ANY),
@@ -166,7 +166,7 @@ class RefundSearchTest {
                 Arguments.of(
                         new RefundFilter(
                                 null, Set.of(RefundState.FAILED), null, "shop", "EUR", false, null, null, Ids.ANY),
-                        "state = 'failed' AND j.scope = 'shop' AND j.currency = 'EUR'"),
+                        "state = 'failed' AND j.caller = 'shop' AND j.currency = 'EUR'"),
                 Arguments.of(
                         new RefundFilter(null, Set.of(), null, null, null, false, SECOND_DAY, THIRD_DAY, Ids.ANY),
                         "created_at" + second.formatted("created_at")),
@@ -182,10 +182,10 @@ class RefundSearchTest {
                 Arguments.of(
                         new RefundFilter(
                                 null, Set.of(RefundState.SUCCEEDED), null, "kiosk", null, false, null, null, Ids.ANY),
-                        "state = 'succeeded' AND j.scope = 'kiosk'"),
+                        "state = 'succeeded' AND j.caller = 'kiosk'"),
                 Arguments.of(
-                        RefundFilter.ofPayment(new Scope("shop"), "pay-3"),
-                        "j.scope = 'shop' AND j.payment_id = 'pay-3'"),
+                        RefundFilter.ofPayment(new Caller("shop"), "pay-3"),
+                        "j.caller = 'shop' AND j.payment_id = 'pay-3'"),
                 Arguments.of(
                         new RefundFilter(
                                 null,
@@ -199,7 +199,7 @@ class RefundSearchTest {
                                 new Ids(null, null, "74012345678901234567890", null)),
                         "operation_key = 'r-41'"),
                 Arguments.of(text("1,500"), "j.amount_minor = 1500 AND j.currency <> 'EUR'"),
-                Arguments.of(text("pi_kioskpay-3"), "j.scope = 'kiosk' AND j.payment_id = 'pay-3'"));
+                Arguments.of(text("pi_kioskpay-3"), "j.caller = 'kiosk' AND j.payment_id = 'pay-3'"));
     }
 
     @ParameterizedTest(name = "{1}")

@@ -176,7 +176,7 @@ final class OutflowScene {
         return new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(own ? providerKey : null, refund.providerRefundId()),
-                order -> refund.outcome(),
+                send -> refund.outcome(),
                 new Reply(status.word(), AMOUNT, "{}"),
                 refund);
     }
@@ -219,6 +219,6 @@ final class OutflowScene {
     }
 
     private List<OutflowsRecord> outflows(DSLContext sql) {
-        return sql.fetch(OUTFLOWS, OUTFLOWS.SCOPE.eq(SHOP.value()), OUTFLOWS.PAYMENT_ID.eq(payment));
+        return sql.fetch(OUTFLOWS, OUTFLOWS.CALLER.eq(SHOP.value()), OUTFLOWS.PAYMENT_ID.eq(payment));
     }
 }

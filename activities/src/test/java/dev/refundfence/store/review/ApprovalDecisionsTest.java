@@ -4,7 +4,7 @@ import static dev.refundfence.store.review.Resolution.RECORD_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.PausePoint;
@@ -37,7 +37,7 @@ class ApprovalDecisionsTest {
     }
 
     private RefundKey asked() {
-        RefundRequest request = StoreFixture.request(payment, 1_500);
+        ValidRefundRequest request = StoreFixture.request(payment, 1_500);
         store.acceptances.accept(request, "ann");
         return request.key();
     }

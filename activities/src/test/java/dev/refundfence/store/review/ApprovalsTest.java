@@ -17,7 +17,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.AnswerWord;
 import dev.refundfence.store.Blocked;
 import dev.refundfence.store.StoreFixture;
@@ -65,7 +65,7 @@ class ApprovalsTest {
     @Test
     void refunds_of_one_payment_that_come_at_once_are_sent_unapproved_only_up_to_the_limit() {
         String payment = store.payment();
-        RefundRequest second = StoreFixture.request(payment, 600);
+        ValidRefundRequest second = StoreFixture.request(payment, 600);
         try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(StoreFixture.request(payment, 600)))) {
             var racing = CompletableFuture.supplyAsync(() -> intake.accept(second));
             Blocked.untilWaiting(store, racing);
@@ -82,8 +82,8 @@ class ApprovalsTest {
     @Test
     void refund_that_was_cancelled_or_needs_an_approval_uses_none_of_the_limit() {
         String payment = store.rows.job(job).getPaymentId();
-        RefundRequest cancelled = StoreFixture.request(payment, 1_000);
-        RefundRequest next = StoreFixture.request(payment, 1_000);
+        ValidRefundRequest cancelled = StoreFixture.request(payment, 1_000);
+        ValidRefundRequest next = StoreFixture.request(payment, 1_000);
         intake.accept(cancelled);
         store.cancels.cancel(cancelled.key());
 
@@ -97,8 +97,8 @@ class ApprovalsTest {
         RefundIntake limited =
                 StoreFixture.intake(store.transactions, StoreFixture::contract, dailyLimit(10_000), Map.of());
         String payment = store.payment();
-        RefundRequest whole = StoreFixture.request(payment, 10_000);
-        RefundRequest ofCaller = StoreFixture.request(payment, 10_000);
+        ValidRefundRequest whole = StoreFixture.request(payment, 10_000);
+        ValidRefundRequest ofCaller = StoreFixture.request(payment, 10_000);
         limited.accept(whole, "ann");
         assertThat(brief(limited.accept(ofCaller))).isEqualTo("balance_undecided");
 
@@ -110,7 +110,7 @@ class ApprovalsTest {
     @Test
     void refusal_is_final_once_the_other_refund_is_approved_or_if_it_would_not_fit_anyway() {
         String payment = store.rows.job(job).getPaymentId();
-        RefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
+        ValidRefundRequest fitsAlone = StoreFixture.request(payment, 10_000);
         assertThat(brief(intake.accept(StoreFixture.request(payment, 10_001)))).isEqualTo("exceeds_refundable");
         assertThat(brief(intake.accept(fitsAlone))).isEqualTo("balance_undecided");
 
@@ -192,7 +192,7 @@ class ApprovalsTest {
     }
 
     private RefundKey replacementOf(long failed) {
-        RefundRequest request = StoreFixture.request(store.rows.job(failed).getPaymentId(), 1_500);
+        ValidRefundRequest request = StoreFixture.request(store.rows.job(failed).getPaymentId(), 1_500);
         intake.accept(request, "ann");
         return request.key();
     }
@@ -326,9 +326,9 @@ class ApprovalsTest {
         String disputed = store.payment();
         store.rows.dispute(disputed);
         String large = store.payment(20_000, "EUR");
-        RefundRequest stored = StoreFixture.request(second, 1_000);
+        ValidRefundRequest stored = StoreFixture.request(second, 1_000);
         limited.accept(stored);
-        List<RefundRequest> requests = List.of(
+        List<ValidRefundRequest> requests = List.of(
                 stored,
                 StoreFixture.request(first, 6_000),
                 StoreFixture.request(first, 4_001),
@@ -340,7 +340,7 @@ class ApprovalsTest {
                 StoreFixture.request("unknown", 1));
 
         List<String> predicted = new ArrayList<>();
-        for (RefundRequest request : requests) {
+        for (ValidRefundRequest request : requests) {
             List<Integer> rowsBefore = rowCounts();
             predicted.add(brief(limited.preview(request, "ann")));
             assertThat(rowCounts()).isEqualTo(rowsBefore);
@@ -375,7 +375,7 @@ class ApprovalsTest {
 
     private long accepted(Money amount, String operator) {
         String payment = store.payment(10_000, amount.currency());
-        RefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
+        ValidRefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
         return ((AcceptAnswer.Accepted) intake.accept(request, operator))
                 .refund()
                 .jobId();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The amount that operators confirm is booked as it is, whatever was ordered and whatever is left of the payment.
+ * The amount that operators confirm is booked as it is, whatever was requested and whatever is left of the payment.
  */
 @Tag("service")
 class MovedMoneyTest {
@@ -45,14 +45,14 @@ class MovedMoneyTest {
     }
 
     @Test
-    void less_than_ordered_gives_the_rest_back() {
+    void less_than_requested_gives_the_rest_back() {
         long job = desk.inReview(store.payment(1_500, "EUR"));
         confirm(job, 1_000L);
         assertThat(balance(job)).containsExactly(0L, 1_000L, 0L);
     }
 
     @Test
-    void more_than_ordered_takes_the_room_that_the_payment_has_and_the_remainder_is_excess() {
+    void more_than_requested_takes_the_room_that_the_payment_has_and_the_remainder_is_excess() {
         long job = desk.inReview(store.payment(2_000, "EUR"));
         confirm(job, 2_600L);
         assertThat(balance(job)).containsExactly(0L, 2_600L, 600L);

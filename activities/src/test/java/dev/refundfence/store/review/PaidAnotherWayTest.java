@@ -16,7 +16,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.store.StoreFixture;
@@ -93,7 +93,7 @@ public class PaidAnotherWayTest {
 
     @Test
     void it_is_refused_for_a_refund_that_was_never_owed() {
-        RefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
+        ValidRefundRequest tooMuch = StoreFixture.request(store.payment(), 10_001);
         store.acceptances.accept(tooMuch);
         long cancelled = store.accepted();
         store.cancels.cancel(store.rows.key(cancelled));

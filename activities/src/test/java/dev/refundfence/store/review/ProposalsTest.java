@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -322,7 +322,7 @@ class ProposalsTest {
     @Test
     void unknown_refund_payment_or_proposal_is_not_found() {
         Subject refund = new Subject.OfRefund(new RefundKey(StoreFixture.SHOP, new OperationKey("nobody-asked")));
-        Subject payment = new Subject.OfPayment(new Scope("another"), desk.paymentOf(job));
+        Subject payment = new Subject.OfPayment(new Caller("another"), desk.paymentOf(job));
         Justification grounds = new Justification("ticket 7", "seen");
 
         assertThat(store.resolutions.reviewState(refund)).isNull();

@@ -82,7 +82,7 @@ public record ReviewFixture(StoreFixture store) {
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
                 new ProviderEvent.RefundRef(key, id),
-                order -> refund.outcome(),
+                send -> refund.outcome(),
                 new Reply("succeeded", amount, "{}"),
                 refund);
         new EvidenceInbox(store.transactions)

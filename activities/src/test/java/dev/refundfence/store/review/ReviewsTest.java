@@ -199,7 +199,7 @@ class ReviewsTest {
                 .singleElement()
                 .satisfies(claim -> assertThat(claim.kind()).isEqualTo("send"));
         assertThat(file.evidence()).extracting(RefundDetails.Observation::kind).containsExactly("event");
-        assertThat(file.evidence().getFirst().verified()).isFalse();
+        assertThat(file.evidence().getFirst().isProof()).isFalse();
         assertThat(file.transitions())
                 .extracting(RefundDetails.Transition::toState)
                 .startsWith("ready", "running", "manual_review")
@@ -229,7 +229,7 @@ class ReviewsTest {
         ProviderEvent event = new ProviderEvent(
                 "stranger-" + UUID.randomUUID(),
                 new ProviderEvent.RefundRef("not-ours", null),
-                order -> new Succeeded("never asked"),
+                send -> new Succeeded("never asked"),
                 new Reply("OK", null, words));
         InboxAnswer.Unmatched told = (InboxAnswer.Unmatched) new EvidenceInbox(store.transactions)
                 .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), event);

@@ -64,7 +64,7 @@ class SendAgainTest {
 
         Fence unheard = store.claimed(review.jobId());
         var read = new PaymentRead.Described(new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
-        assertThat(calls.begin(unheard, NextAction.SEND, read, 0, order -> "request"))
+        assertThat(calls.begin(unheard, NextAction.SEND, read, 0, send -> "request"))
                 .isInstanceOf(BeginAnswer.Begun.class);
         ExpectedVersion again = store.toReview(unheard);
         store.rows.goesBy(review.jobId(), "3 DAY");

@@ -151,7 +151,7 @@ class WebhookGapTest {
         Fence fence = store.claimed(job);
         BeginAnswer answer = new FencedCalls(
                         transactions, any -> contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN)
-                .begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, order -> "request");
+                .begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request");
         if (answer instanceof BeginAnswer.Refused refused) {
             new FencedWrites(transactions, "worker", any -> contract).write(fence);
             return refused.reason().word();

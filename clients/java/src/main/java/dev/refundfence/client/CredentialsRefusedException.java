@@ -5,9 +5,9 @@ public final class CredentialsRefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** {@code scope} is the caller's name, and {@code why} is the error that the service has returned. */
-    public CredentialsRefusedException(String scope, String why) {
-        super("the refund service refuses the signature of caller " + scope + " (" + why
-                + "). Its secret must be one of refunds.clients." + scope + ".secrets there");
+    /** {@code caller} is the caller's name, and {@code why} is the error that the service has returned. */
+    public CredentialsRefusedException(String caller, String why) {
+        super("the refund service refuses the signature of caller " + caller + " (" + why
+                + "). Its secret must be one of refunds.callers." + caller + ".secrets there");
     }
 }

@@ -2,7 +2,7 @@ package dev.refundfence.client;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.EarlierRefund;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
@@ -38,34 +38,34 @@ public final class HttpRefundClient implements RefundClient {
 
     private final HttpClient http;
     private final URI address;
-    private final String scope;
+    private final String caller;
     private final Signer signer;
     private final Duration timeout;
 
     /** Creates a client with a time-out of 30 seconds for each call, retries included. */
-    public HttpRefundClient(URI address, String scope, String secret) {
-        this(address, scope, secret, DEFAULT_TIMEOUT, HttpClient.newHttpClient());
+    public HttpRefundClient(URI address, String caller, String secret) {
+        this(address, caller, secret, DEFAULT_TIMEOUT, HttpClient.newHttpClient());
     }
 
     /**
      * Creates a client, without contacting the service.
      *
      * @param address such as {@code https://refunds.example} or {@code https://tools.example/refunds}
-     * @param scope the caller's name in the service's settings
-     * @param secret one of {@code refunds.clients.<scope>.secrets}; it is never sent
+     * @param caller the caller's name in the service's settings
+     * @param secret one of {@code refunds.callers.<caller>.secrets}; it is never sent
      * @param timeout for one call, retries included
      * @param http for your own proxy or certificates
-     * @throws IllegalArgumentException if the address, the scope or the secret is malformed
+     * @throws IllegalArgumentException if the address, the caller's name or the secret is malformed
      */
-    public HttpRefundClient(URI address, String scope, String secret, Duration timeout, HttpClient http) {
+    public HttpRefundClient(URI address, String caller, String secret, Duration timeout, HttpClient http) {
         // Under a wrong path every refund would seem not to exist.
         if (!address.toString().matches("https?://[^/?#@]+(/[\\w.~-]+)*/?") || address.getHost() == null) {
             throw new IllegalArgumentException(
                     "the address must be like https://host:port or https://host/path, without a user or a query");
         }
         this.address = address;
-        this.scope = new Scope(scope).value();
-        this.signer = new Signer(scope, SigningSecret.of(secret));
+        this.caller = new Caller(caller).value();
+        this.signer = new Signer(caller, SigningSecret.of(secret));
         this.timeout = timeout;
         this.http = http;
     }
@@ -180,7 +180,7 @@ public final class HttpRefundClient implements RefundClient {
                 try {
                     Reply reply = exchange(request.get(), bodyHandler, end - System.nanoTime());
                     if (reply.code().startsWith("signature_")) {
-                        throw new CredentialsRefusedException(scope, reply.code() + ": " + reply.detail());
+                        throw new CredentialsRefusedException(caller, reply.code() + ": " + reply.detail());
                     }
                     if (!reply.isRetryable()) {
                         return reply;

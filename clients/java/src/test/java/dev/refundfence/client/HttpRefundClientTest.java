@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HttpRefundClientTest {
 
     private static final String SECRET = "s".repeat(32);
-    private static final NewRefund ORDER = new NewRefund("key", "pay", new Money(3_000, "EUR"));
+    private static final NewRefund REQUEST = new NewRefund("key", "pay", new Money(3_000, "EUR"));
     private static final String DOCUMENT = """
             {"operation_key":"key","payment_id":"pay","amount_minor":3000,"currency":"EUR","new_field":[1],%s}""";
 
@@ -86,7 +86,7 @@ class HttpRefundClientTest {
         RefundClient client = answeredWith(
                 "cut", "502 <html>", "401 {\"code\":\"replayed_request\"}", "200 {\"operation_key\":\"key\"}");
 
-        assertThat(client.request(ORDER)).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(client.request(REQUEST)).isEqualTo(new Acceptance.AlreadyAccepted());
         assertThat(requests)
                 .hasSize(4)
                 .map(sent -> sent.getFirst("Idempotency-Key"))
@@ -108,7 +108,7 @@ class HttpRefundClientTest {
     void a_reply_that_is_no_answer_of_the_service_decides_nothing(String reply) throws IOException {
         RefundClient client = answeredWith(reply, reply, reply);
 
-        assertThatThrownBy(() -> client.request(ORDER)).isInstanceOf(NoAnswerException.class);
+        assertThatThrownBy(() -> client.request(REQUEST)).isInstanceOf(NoAnswerException.class);
         assertThatThrownBy(() -> client.status("key")).isInstanceOf(NoAnswerException.class);
         assertThatThrownBy(() -> client.cancel("key")).isInstanceOf(NoAnswerException.class);
     }
@@ -148,7 +148,7 @@ class HttpRefundClientTest {
         String outage = "503 {\"code\":\"provider_unavailable\",\"detail\":\"why\"}";
         RefundClient client = answeredWith(outage, outage);
 
-        assertThat(client.request(ORDER)).isEqualTo(new Acceptance.Deferred("provider_unavailable", "why"));
+        assertThat(client.request(REQUEST)).isEqualTo(new Acceptance.Deferred("provider_unavailable", "why"));
         assertThatThrownBy(() -> client.register(new NewPayment("stripe", "pi_1")))
                 .isInstanceOf(NoAnswerException.class)
                 .hasMessageStartingWith("provider_unavailable");
@@ -157,7 +157,7 @@ class HttpRefundClientTest {
     @Test
     void a_refusal_that_is_newer_than_this_client_is_not_final() throws IOException {
         assertThat(answeredWith("422 {\"code\":\"new_rule\",\"detail\":\"why\"}")
-                        .request(ORDER))
+                        .request(REQUEST))
                 .isEqualTo(new Acceptance.Deferred("new_rule", "why"));
     }
 
@@ -175,7 +175,7 @@ class HttpRefundClientTest {
     }
 
     @Test
-    void what_moved_may_differ_from_the_order() {
+    void what_moved_may_differ_from_the_request() {
         String json = DOCUMENT.formatted("\"state\":\"succeeded\",\"moved_minor\":3300,\"moved_currency\":\"USD\"");
 
         assertThat(Refund.fromJson(json).moved()).isEqualTo(new Money(3_300, "USD"));
@@ -183,12 +183,12 @@ class HttpRefundClientTest {
 
     @Test
     void bad_input_is_refused_by_its_field_and_personal_data_is_not_printed() {
-        assertThatThrownBy(() -> new NewRefund("a key", "pay", ORDER.amount())).hasMessageStartingWith("key must be");
+        assertThatThrownBy(() -> new NewRefund("a key", "pay", REQUEST.amount())).hasMessageStartingWith("key must be");
         assertThatThrownBy(() -> new NewRefund("key", "pay", new Money(0, "EUR")))
                 .hasMessageStartingWith("amount must be");
         assertThatThrownBy(() -> new HttpRefundClient(URI.create("https://refunds.example/?a=b"), "shop", SECRET))
                 .hasMessageContaining("without a user or a query");
-        assertThat(new NewRefund("key", "pay", ORDER.amount(), "Miller", Map.of("name", "Miller")))
+        assertThat(new NewRefund("key", "pay", REQUEST.amount(), "Miller", Map.of("name", "Miller")))
                 .hasToString("refund key: 30.00 EUR of pay");
     }
 }

@@ -104,12 +104,12 @@ final class Delivery {
         }
     }
 
-    private void advanceRefund(Claim claim, NewRefund order) {
-        Optional<Refund> stored = claim.delivered() ? status(order.key()) : Optional.empty();
+    private void advanceRefund(Claim claim, NewRefund request) {
+        Optional<Refund> stored = claim.delivered() ? status(request.key()) : Optional.empty();
         if (stored.isPresent()) {
             notifyListeners(claim, stored.get());
         } else if (!claim.delivered()) {
-            request(claim, order);
+            request(claim, request);
         } else if (claim.lastNotifiedOutcome() == null) {
             // Refund Fence has lost the refund in a database failover. It may have been cancelled before that, which
             // the outbox would not know, so a person decides whether to request it again.
@@ -125,24 +125,24 @@ final class Delivery {
 
     // The listeners get only what status() returns, never the result of request(). Through Temporal only the status is
     // signed, and a forged "failed" could make the application pay the customer again.
-    private void request(Claim claim, NewRefund order) {
-        Acceptance answer = client.request(order);
-        Optional<Refund> stored = status(order.key());
-        if (stored.isPresent() && isSameRefund(order, answer, stored.get())) {
+    private void request(Claim claim, NewRefund request) {
+        Acceptance answer = client.request(request);
+        Optional<Refund> stored = status(request.key());
+        if (stored.isPresent() && isSameRefund(request, answer, stored.get())) {
             notifyListeners(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
             retryAsRefused(claim, "operation_key_conflict: " + conflict.message());
         } else if (answer instanceof Acceptance.Refused refused) {
             retryAsRefused(claim, refused.code() + ": " + refused.message());
         } else if (answer instanceof Acceptance.Deferred deferred
-                && order.payment() != null
+                && request.payment() != null
                 && Set.of("payment_unknown", "provider_unknown").contains(deferred.code())) {
             // The payment in the request may be wrong. Marking the row as refused lets the application replace it under
             // the same key. Until then the row is still retried.
             retryAsRefused(claim, deferred.code() + ": " + deferred.message());
         } else if (answer instanceof Acceptance.Deferred deferred) {
             if (deferred.code().equals("payment_unknown")) {
-                outbox.registerAgain(order.paymentId());
+                outbox.registerAgain(request.paymentId());
             }
             retry(claim, deferred.code() + ": " + deferred.message());
         } else {
@@ -155,15 +155,15 @@ final class Delivery {
      * enough. But a payment that the request carries may be stored under another id, such as ch_1 under pi_1. Then the
      * amounts must be equal, and Refund Fence's answer must say that it has stored this request.
      */
-    private static boolean isSameRefund(NewRefund order, Acceptance answer, Refund stored) {
+    private static boolean isSameRefund(NewRefund request, Acceptance answer, Refund stored) {
         boolean isStored = answer instanceof Acceptance.Accepted
                 || answer instanceof Acceptance.AlreadyAccepted
                 || (answer instanceof Acceptance.Refused refused
                         && refused.code().equals(stored.failureCode()));
-        return stored.request().hasSamePaymentAndAmount(order)
-                || (order.payment() != null
+        return stored.request().hasSamePaymentAndAmount(request)
+                || (request.payment() != null
                         && isStored
-                        && stored.request().amount().equals(order.amount()));
+                        && stored.request().amount().equals(request.amount()));
     }
 
     private Optional<Refund> status(String key) {

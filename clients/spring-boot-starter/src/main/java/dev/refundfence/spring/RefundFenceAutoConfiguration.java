@@ -52,12 +52,12 @@ public final class RefundFenceAutoConfiguration {
         try {
             return new HttpRefundClient(
                     URI.create(required(settings.url(), "url")),
-                    required(settings.scope(), "scope"),
+                    required(settings.caller(), "caller"),
                     required(settings.secret(), "secret"),
                     settings.timeout(),
                     HttpClient.newHttpClient());
         } catch (IllegalArgumentException wrong) {
-            throw new IllegalStateException("refund-fence.url, .scope or .secret: " + wrong.getMessage(), wrong);
+            throw new IllegalStateException("refund-fence.url, .caller or .secret: " + wrong.getMessage(), wrong);
         }
     }
 
@@ -133,7 +133,7 @@ public final class RefundFenceAutoConfiguration {
                     .setNamespace(settings.temporal().namespace());
             return new TemporalRefundClient(
                     WorkflowClient.newInstance(connection, options.build()),
-                    required(settings.scope(), "scope"),
+                    required(settings.caller(), "caller"),
                     required(settings.secret(), "secret"),
                     settings.timeout());
         }

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled Whether the starter is on. If false, it has no beans, creates no table and sends nothing.
  * @param url The address of the refund service, such as {@code https://refunds.example}.
- * @param scope Required. This caller's name there.
+ * @param caller Required. This caller's name there.
  * @param secret Required. This caller's signing secret.
  * @param timeout How long one call may take, retries included.
  * @param temporal used in place of {@code url} if its target is set
@@ -23,7 +23,7 @@ record RefundFenceProperties(
         @DefaultValue("true") boolean enabled,
         // A String and not a URI, so that an unresolved placeholder does not fail a test that has a fake client.
         @Nullable String url,
-        @Nullable String scope,
+        @Nullable String caller,
         @Nullable String secret,
         @DefaultValue("8s") Duration timeout,
         @DefaultValue Temporal temporal,
@@ -46,7 +46,7 @@ record RefundFenceProperties(
      *
      * @param threads How many rows this instance works on at once. Set 0 in a process that shares the table but has no
      *     listeners: then only another instance or {@code OutboxRelay.drain} works on them. All that share the table
-     *     need the same scope.
+     *     need the same caller name.
      * @param lease How long other instances leave a claimed row alone, and so the delay after a crash. Keep it longer
      *     than three calls.
      * @param watchFor Up to which age a closed refund is read again.
@@ -64,6 +64,6 @@ record RefundFenceProperties(
     /** Omits the secrets. */
     @Override
     public String toString() {
-        return "refund-fence[url=" + url + ", scope=" + scope + "]";
+        return "refund-fence[url=" + url + ", caller=" + caller + "]";
     }
 }

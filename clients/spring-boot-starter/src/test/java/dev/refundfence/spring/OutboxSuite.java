@@ -143,8 +143,8 @@ abstract class OutboxSuite {
 
     @Test
     void a_committed_refund_is_paid_and_heard_once_and_one_that_is_rolled_back_is_not() {
-        var order = new NewRefund("kept", "pay", euros(30), "for Müller 😀", Map.of("ticket", "7")).asBulk();
-        commit(() -> refunds.request(order));
+        var request = new NewRefund("kept", "pay", euros(30), "for Müller 😀", Map.of("ticket", "7")).asBulk();
+        commit(() -> refunds.request(request));
         commit(() -> refunds.request("kept", "pay", euros(30)));
         transaction.executeWithoutResult(status -> {
             refunds.request("undone", "pay", euros(20));
@@ -154,7 +154,7 @@ abstract class OutboxSuite {
         relay.drain();
         relay.drain();
 
-        assertThat(service.paid()).containsExactly(order);
+        assertThat(service.paid()).containsExactly(request);
         assertThat(heard()).containsExactly("kept SUCCEEDED");
         assertThat(calls.remove().moved()).isEqualTo(euros(30));
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
@@ -268,7 +268,7 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void only_an_order_that_was_refused_as_wrong_can_be_corrected() {
+    void only_a_request_that_was_refused_as_wrong_can_be_corrected() {
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));
         relay.drain();
@@ -421,12 +421,12 @@ abstract class OutboxSuite {
                 List.of(
                         new EarlierRefund(3_000, Instant.parse("2026-06-14T09:30:00Z"), "re_1", "old"),
                         new EarlierRefund(1, null, null, null)));
-        var order = new NewRefund("one", payment, euros(30))
+        var request = new NewRefund("one", payment, euros(30))
                 .withReason("broken", Map.of("ticket", "7"))
                 .asBulk();
 
-        assertThat(OutboxJson.refund(OutboxJson.json(order)))
-                .isEqualTo(order)
+        assertThat(OutboxJson.refund(OutboxJson.json(request)))
+                .isEqualTo(request)
                 .extracting(NewRefund::payment)
                 .isEqualTo(payment);
     }

@@ -25,7 +25,7 @@ final class BatchCommand implements Callable<Integer> {
     @Option(names = "--lines", paramLabel = "N", description = "The number of refunds in the file.")
     int lines = 100_000;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in calls a second.")
+    @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in requests a second.")
     int limit = 25;
 
     @Option(

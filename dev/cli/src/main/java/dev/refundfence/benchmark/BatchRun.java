@@ -60,10 +60,10 @@ final class BatchRun {
         progress = servers.progress;
         Map<String, String> settings = stripe.settings(options.limit);
         // The caller's default limit of 200 requests a second would slow the single requests down.
-        settings.put("REFUNDS_CLIENTS_SHOP_REQUESTS_PER_SECOND", "10000");
+        settings.put("REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND", "10000");
         product = new Contender(Design.PRODUCT, servers, settings);
         product.worker.awaitReady();
-        batches = new HttpRefundClient(URI.create(product.worker.url()), BenchHttp.SCOPE, servers.secret).batches();
+        batches = new HttpRefundClient(URI.create(product.worker.url()), BenchHttp.CALLER, servers.secret).batches();
     }
 
     /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed a person. */
@@ -214,9 +214,9 @@ final class BatchRun {
     private void print(List<Row> singles, Row preview, Row accepted, long reviewsAndCases) {
         System.out.print(
                 "\n" + servers.describeMachine() + options.bench.describeOptions() + "Stripe's limit: " + options.limit + """
-                 calls a second. The waits are those of one more refund a second, until it reaches Stripe.
+                 requests a second. The waits are those of one more refund a second, until it reaches Stripe.
 
-                | | refunds | seconds | a second | Stripe's calls a second | median wait | longest wait |
+                | | refunds | seconds | a second | Stripe's requests a second | median wait | longest wait |
                 |---|--:|--:|--:|--:|--:|--:|
                 """);
         List<Row> rows = new ArrayList<>(singles);

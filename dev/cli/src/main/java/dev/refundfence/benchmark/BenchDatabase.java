@@ -29,9 +29,9 @@ final class BenchDatabase {
     }
 
     /** Inserts payments of 50.00 EUR directly, because registering payments is not part of the measurement. */
-    synchronized void addPayments(Design design, String scope, String atProvider, List<String> ids) {
-        String row = "('" + scope + "', '#', " + atProvider + ", 'EUR', " + CAPTURED_MINOR + ", NOW(6))";
-        jdbc.execute("INSERT INTO `" + design + "`.payments (scope, payment_id, provider, provider_account,"
+    synchronized void addPayments(Design design, String caller, String atProvider, List<String> ids) {
+        String row = "('" + caller + "', '#', " + atProvider + ", 'EUR', " + CAPTURED_MINOR + ", NOW(6))";
+        jdbc.execute("INSERT INTO `" + design + "`.payments (caller, payment_id, provider, provider_account,"
                 + " provider_payment_id, currency, captured_minor, created_at) VALUES "
                 + ids.stream().map(id -> row.replace("#", id)).collect(Collectors.joining(",")));
     }
@@ -71,13 +71,13 @@ final class BenchDatabase {
                 ORDER BY copy.place""";
         jdbc.execute("START TRANSACTION");
         jdbc.update(insert, BenchHttp.JSON.writeValueAsString(refunds));
-        jdbc.execute("UPDATE product.payments JOIN product.refund_jobs USING (scope, payment_id)"
+        jdbc.execute("UPDATE product.payments JOIN product.refund_jobs USING (caller, payment_id)"
                 + " SET reserved_minor = reserved_minor + amount_minor WHERE state = 'ready'");
         jdbc.execute("COMMIT");
     }
 
     long succeededCount(Design design) {
-        return queryNumber(succeededCountSql(design) + "scope = '" + BenchHttp.SCOPE + "'");
+        return queryNumber(succeededCountSql(design) + "caller = '" + BenchHttp.CALLER + "'");
     }
 
     boolean hasSucceeded(Design design, String key) {
@@ -89,7 +89,7 @@ final class BenchDatabase {
     }
 
     private static String byKey(String key) {
-        return "scope IN ('" + BenchHttp.SCOPE + "', '" + BenchHttp.OTHER_SCOPE + "') AND operation_key = '" + key + "'";
+        return "caller IN ('" + BenchHttp.CALLER + "', '" + BenchHttp.OTHER_CALLER + "') AND operation_key = '" + key + "'";
     }
 
     List<String> succeededRefunds(Design design) {

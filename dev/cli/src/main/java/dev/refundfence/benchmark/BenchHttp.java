@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The HTTP client and server of the load generator, the provider and the simpler contenders. */
 final class BenchHttp {
-    static final String SCOPE = "shop";
-    static final String OTHER_SCOPE = "other";
+    static final String CALLER = "shop";
+    static final String OTHER_CALLER = "other";
     static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient client =
@@ -35,8 +35,8 @@ final class BenchHttp {
         void handle(HttpExchange exchange) throws Exception;
     }
 
-    BenchHttp(String scope, String secret, Duration timeout) {
-        this.signer = new Signer(scope, SigningSecret.of(secret));
+    BenchHttp(String caller, String secret, Duration timeout) {
+        this.signer = new Signer(caller, SigningSecret.of(secret));
         this.timeout = timeout;
     }
 

@@ -80,13 +80,13 @@ final class Benchmark {
     /** The contenders' environment variables: the fake ledger as their provider, and limits that they do not reach. */
     private Map<String, String> settings() {
         return Map.of(
-                "REFUNDS_CLIENTS_SHOP_REQUESTSPERSECOND",
+                "REFUNDS_CALLERS_SHOP_REQUESTSPERSECOND",
                 "" + MAX_PER_SECOND,
                 "REFUNDS_PROVIDERS_LEDGER_BASE_URL",
                 BenchHttp.url(servers.providerPort),
                 "REFUNDS_PROVIDERS_LEDGER_SECRET",
                 servers.secret,
-                "REFUNDS_PROVIDERS_LEDGER_CALLSPERSECOND",
+                "REFUNDS_PROVIDERS_LEDGER_REQUESTSPERSECOND",
                 "" + MAX_PER_SECOND,
                 "REFUNDS_PROVIDERS_LEDGER_READTIMEOUT",
                 FakeLedger.TIMEOUT.toSeconds() + "s",

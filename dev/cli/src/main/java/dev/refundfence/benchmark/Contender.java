@@ -72,7 +72,7 @@ final class Contender {
         // Each contender logs in as the schema's owner, so that it can create its tables when it starts.
         environment.put("REFUNDS_DB_USER", schema.migrationUser());
         environment.put("REFUNDS_DB_PASSWORD", schema.migrationPassword());
-        environment.put("REFUNDS_CLIENTS_SHOP_SECRETS_0", servers.secret);
+        environment.put("REFUNDS_CALLERS_SHOP_SECRETS_0", servers.secret);
         worker = launch("worker");
     }
 

@@ -51,7 +51,7 @@ final class ContenderTemporal {
     }
 
     static String workflowId(String key) {
-        return "refund/" + BenchHttp.SCOPE + "/" + key;
+        return "refund/" + BenchHttp.CALLER + "/" + key;
     }
 
     /**

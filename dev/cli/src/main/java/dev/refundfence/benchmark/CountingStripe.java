@@ -1,10 +1,10 @@
 package dev.refundfence.benchmark;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.refundfence.standin.Reply;
-import dev.refundfence.standin.Request;
-import dev.refundfence.standin.StandIn.ContractViolation;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.Reply;
+import dev.refundfence.fake.Request;
+import dev.refundfence.fake.FakeProvider.ContractViolation;
+import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,12 +25,12 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class CountingStripe implements AutoCloseable {
     static final String BASE_URL_VARIABLE = "REFUNDS_PROVIDERS_STRIPE_BASE_URL";
-    static final String RATE_LIMIT_VARIABLE = "REFUNDS_PROVIDERS_STRIPE_CALLS_PER_SECOND";
+    static final String RATE_LIMIT_VARIABLE = "REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND";
 
     private static final Duration READ_LATENCY = Duration.ofMillis(100);
     private static final Duration REFUND_LATENCY = Duration.ofMillis(400);
 
-    private final StandInStripe stripe = new StandInStripe();
+    private final FakeStripe stripe = new FakeStripe();
     private final HttpClient webhooks =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Queue<Long> arrivals = new ConcurrentLinkedQueue<>();
@@ -61,9 +61,9 @@ final class CountingStripe implements AutoCloseable {
     /**
      * The environment variables that point a contender at this fake. Time-outs and the contract keep their defaults.
      */
-    Map<String, String> settings(int callsPerSecond) {
+    Map<String, String> settings(int requestsPerSecond) {
         Map<String, String> settings =
-                new HashMap<>(Map.of(BASE_URL_VARIABLE, "" + stripe.address(), RATE_LIMIT_VARIABLE, "" + callsPerSecond));
+                new HashMap<>(Map.of(BASE_URL_VARIABLE, "" + stripe.address(), RATE_LIMIT_VARIABLE, "" + requestsPerSecond));
         stripe.settings()
                 .forEach((key, value) -> settings.put(
                         "REFUNDS_PROVIDERS_STRIPE_" + key.replace('-', '_').toUpperCase(Locale.ROOT), value));

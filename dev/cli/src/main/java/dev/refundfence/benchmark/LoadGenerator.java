@@ -31,7 +31,7 @@ final class LoadGenerator {
     /** The keys of the next refunds, with a payment for each. */
     List<String> preparePayments(int count) {
         while (payments < requested + count) {
-            database.addPayments(design, BenchHttp.SCOPE, BenchDatabase.LEDGER_PAYMENT, keys(payments, 1000));
+            database.addPayments(design, BenchHttp.CALLER, BenchDatabase.LEDGER_PAYMENT, keys(payments, 1000));
             payments += 1000;
         }
         return keys(requested, count);

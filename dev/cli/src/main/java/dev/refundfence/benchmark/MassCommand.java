@@ -39,7 +39,7 @@ final class MassCommand implements Callable<Integer> {
             description = "How many of them are requested over HTTP at most. The others are copied into the database.")
     int overHttp = 10_000;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in calls a second.")
+    @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in requests a second.")
     int limit = 25;
 
     @Option(names = "--instances", paramLabel = "N", description = "Instances of each contender.")
@@ -83,7 +83,7 @@ final class MassCommand implements Callable<Integer> {
     }
 
     private String describeConditions() {
-        return "Stripe's limit: " + limit + " calls a second. Instances: " + instances
+        return "Stripe's limit: " + limit + " requests a second. Instances: " + instances
                 + ". The burst's requests say that they are bulk.\n"
                 + (refunds > overHttp
                         ? "The first " + (refunds - overHttp)

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Draws a mass refund as SVG. Each design gets two charts: the provider's calls a second on the left, and on the right
+ * Draws a mass refund as SVG. Each design gets two charts: the provider's requests a second on the left, and on the right
  * how long each probe (a single refund or a return, timed during the burst) had to wait.
  */
 final class MassPlot {
@@ -29,7 +29,7 @@ final class MassPlot {
         this.limit = limit;
     }
 
-    /** {@code limit} is in calls a second. */
+    /** {@code limit} is in requests a second. */
     static String svg(Map<Design, MeasuredPeriod> windows, int limit) {
         MassPlot plot = new MassPlot(limit);
         windows.forEach((design, window) -> {
@@ -46,7 +46,7 @@ final class MassPlot {
     }
 
     private void drawCalls(Design design, MeasuredPeriod window) {
-        drawFrame(LEFT, design.title + ": calls a second at the provider (limit " + limit + ")", window);
+        drawFrame(LEFT, design.title + ": requests a second at the provider (limit " + limit + ")", window);
         int[] counts = new int[window.seconds()];
         window.calls().forEach(time -> counts[time.intValue()]++);
         double width = (double) WIDTH / counts.length;

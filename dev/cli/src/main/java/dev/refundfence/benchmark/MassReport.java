@@ -88,7 +88,7 @@ final class MassReport {
     private final int limit;
     private final String conditions;
 
-    /** {@code limit} is in calls a second. */
+    /** {@code limit} is in requests a second. */
     MassReport(int limit, String conditions) {
         this.limit = limit;
         this.conditions = conditions;
@@ -116,7 +116,7 @@ final class MassReport {
 
     /**
      * Counts the calls, but at most what the limit allows in each ten seconds, so that an excess cannot hide a
-     * standstill. Example: at 25 calls a second, 500 calls in one interval and none in the next count as 250.
+     * standstill. Example: at 25 requests a second, 500 calls in one interval and none in the next count as 250.
      */
     private long callsWithinTheLimit(MeasuredPeriod window) {
         int[] counts = new int[Math.ceilDiv(window.seconds(), INTERVAL_SECONDS)];

@@ -75,11 +75,11 @@ final class MassRun {
         this.report = report;
         progress = servers.progress;
         database = servers.database;
-        String otherSecret = servers.secret + BenchHttp.OTHER_SCOPE;
+        String otherSecret = servers.secret + BenchHttp.OTHER_CALLER;
         shop = servers.http;
-        otherCaller = new BenchHttp(BenchHttp.OTHER_SCOPE, otherSecret, Wait.TIMEOUT);
+        otherCaller = new BenchHttp(BenchHttp.OTHER_CALLER, otherSecret, Wait.TIMEOUT);
         Map<String, String> settings = stripe.settings(options.limit);
-        settings.put("REFUNDS_CLIENTS_OTHER_SECRETS_0", otherSecret);
+        settings.put("REFUNDS_CALLERS_OTHER_SECRETS_0", otherSecret);
         contender = new Contender(design, servers, settings);
         // The first instance makes the tables.
         contender.worker.awaitReady();
@@ -123,9 +123,9 @@ final class MassRun {
 
     private void runFirstBurst(boolean keepTemplate) throws Exception {
         progress.say(design + ": a first burst of " + firstBurst.size() + " refunds, to its end");
-        addPayments(BenchHttp.SCOPE, firstBurst);
+        addPayments(BenchHttp.CALLER, firstBurst);
         // A single refund goes first and loads the classes. A burst would hold every database connection meanwhile.
-        request(BenchHttp.SCOPE, firstBurst.getFirst(), false);
+        request(BenchHttp.CALLER, firstBurst.getFirst(), false);
         Wait.until("the first refund has succeeded", 100, () -> database.succeededCount(design) == 1);
         double before = database.statusCounter("Questions");
         requestAll(firstBurst.subList(1, firstBurst.size()));
@@ -141,7 +141,7 @@ final class MassRun {
         List<Refund> burst = new ArrayList<>(IntStream.range(0, size)
                 .mapToObj(number -> refund("burst", number, 1500))
                 .toList());
-        addPayments(BenchHttp.SCOPE, burst);
+        addPayments(BenchHttp.CALLER, burst);
         int from = Math.min(FIRST_REPEAT_REFUND_INDEX, size / 4);
         for (int i = 0; i < Math.min(REPEAT_REFUNDS, size / 2); i++) {
             Refund own = burst.get(from + i);
@@ -210,9 +210,9 @@ final class MassRun {
     private Optional<Callable<Probe>> probeAt(int second, long began) {
         int returns = second / SECONDS_BETWEEN_RETURNS;
         if (second % SECONDS_BETWEEN_SINGLES == 2) {
-            return Optional.of(() -> probeSingleRefund(ProbeKind.SAME_CALLER, BenchHttp.SCOPE, second, began));
+            return Optional.of(() -> probeSingleRefund(ProbeKind.SAME_CALLER, BenchHttp.CALLER, second, began));
         } else if (second % SECONDS_BETWEEN_SINGLES == 4) {
-            return Optional.of(() -> probeSingleRefund(ProbeKind.OTHER_CALLER, BenchHttp.OTHER_SCOPE, second, began));
+            return Optional.of(() -> probeSingleRefund(ProbeKind.OTHER_CALLER, BenchHttp.OTHER_CALLER, second, began));
         } else if (second % SECONDS_BETWEEN_RETURNS == 5 && returns < MAX_RETURNS && design == Design.PRODUCT) {
             return Optional.of(() -> probeReturn(firstBurst.get(REPEAT_REFUNDS + returns), began));
         }
@@ -220,11 +220,11 @@ final class MassRun {
     }
 
     /** Times a single refund, from its request until it is recorded as succeeded. */
-    private Probe probeSingleRefund(ProbeKind kind, String scope, int number, long began) throws Exception {
-        Refund refund = refund(scope, number, 1500);
-        addPayments(scope, List.of(refund));
+    private Probe probeSingleRefund(ProbeKind kind, String caller, int number, long began) throws Exception {
+        Refund refund = refund(caller, number, 1500);
+        addPayments(caller, List.of(refund));
         long asked = System.nanoTime();
-        request(scope, refund, false);
+        request(caller, refund, false);
         return awaitProbe(
                 kind, began, asked, () -> stripe.hasPaid(refund.key()) && database.hasSucceeded(design, refund.key()));
     }
@@ -257,22 +257,22 @@ final class MassRun {
         Queue<Refund> left = new ConcurrentLinkedQueue<>(refunds);
         Wait.inParallel(CLIENTS, client -> () -> {
             for (Refund refund = left.poll(); refund != null && isMeasuring; refund = left.poll()) {
-                request(BenchHttp.SCOPE, refund, true);
+                request(BenchHttp.CALLER, refund, true);
             }
             return client;
         });
         return Wait.secondsSince(began);
     }
 
-    private void request(String scope, Refund refund, boolean bulk) throws Exception {
+    private void request(String caller, Refund refund, boolean bulk) throws Exception {
         ObjectNode body = BenchHttp.JSON
                 .createObjectNode()
                 .put("payment_id", refund.payment())
                 .put("amount_minor", refund.amountMinor())
                 .put("currency", "EUR");
-        BenchHttp caller = scope.equals(BenchHttp.SCOPE) ? shop : otherCaller;
+        BenchHttp client = caller.equals(BenchHttp.CALLER) ? shop : otherCaller;
         String json = (bulk ? body.put("bulk", true) : body).toString();
-        retriedRequests.addAndGet(caller.requestRefund(this::nextUrl, refund.key(), json, 200));
+        retriedRequests.addAndGet(client.requestRefund(this::nextUrl, refund.key(), json, 200));
         accepted.add(refund.key());
     }
 
@@ -319,12 +319,12 @@ final class MassRun {
         return most / (1024.0 * 1024);
     }
 
-    private void addPayments(String scope, List<Refund> refunds) {
+    private void addPayments(String caller, List<Refund> refunds) {
         List<String> payments = refunds.stream().map(Refund::payment).toList();
         payments.forEach(stripe::capture);
         for (int from = 0; from < payments.size(); from += PAYMENTS_PER_INSERT) {
             List<String> some = payments.subList(from, Math.min(payments.size(), from + PAYMENTS_PER_INSERT));
-            database.addPayments(design, scope, BenchDatabase.STRIPE_PAYMENT, some);
+            database.addPayments(design, caller, BenchDatabase.STRIPE_PAYMENT, some);
         }
     }
 

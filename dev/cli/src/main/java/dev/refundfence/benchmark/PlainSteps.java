@@ -20,7 +20,7 @@ final class PlainSteps implements NaiveWorkflow.Steps {
 
     final HikariDataSource pool = new HikariDataSource();
     private final BenchHttp http =
-            new BenchHttp(BenchHttp.SCOPE, BaselineMain.environmentVariable("REFUNDS_CLIENTS_SHOP_SECRETS_0"), FakeLedger.TIMEOUT);
+            new BenchHttp(BenchHttp.CALLER, BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.TIMEOUT);
     private final String provider =
             BaselineMain.environmentVariable(BaselineMain.usesStripe() ? CountingStripe.BASE_URL_VARIABLE : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
 
@@ -38,24 +38,24 @@ final class PlainSteps implements NaiveWorkflow.Steps {
         pool.addDataSourceProperty("openTelemetry", "DISABLED");
         commit("""
                 CREATE TABLE IF NOT EXISTS payments (
-                    payment_id VARCHAR(128) PRIMARY KEY, scope VARCHAR(64), provider VARCHAR(32), provider_account VARCHAR(128),
+                    payment_id VARCHAR(128) PRIMARY KEY, caller VARCHAR(64), provider VARCHAR(32), provider_account VARCHAR(128),
                     provider_payment_id VARCHAR(255), currency CHAR(3), captured_minor BIGINT, created_at DATETIME(6),
                     reserved_minor BIGINT DEFAULT 0, refunded_minor BIGINT DEFAULT 0,
                     CHECK (reserved_minor + refunded_minor <= captured_minor))""");
         commit("""
                 CREATE TABLE IF NOT EXISTS refund_jobs (
-                    operation_key VARCHAR(128) PRIMARY KEY, scope VARCHAR(64), payment_id VARCHAR(128), amount_minor BIGINT,
+                    operation_key VARCHAR(128) PRIMARY KEY, caller VARCHAR(64), payment_id VARCHAR(128), amount_minor BIGINT,
                     state VARCHAR(16) DEFAULT 'ready', attempt BIGINT DEFAULT 0, called_at DATETIME(6), receipt TEXT,
-                    INDEX by_state (scope, state))""");
+                    INDEX by_state (caller, state))""");
     }
 
     @Override
     public void store(Refund refund) throws SQLException {
         String insert =
-                "INSERT IGNORE INTO refund_jobs (scope, operation_key, payment_id, amount_minor) VALUES (?, ?, ?, ?)";
+                "INSERT IGNORE INTO refund_jobs (caller, operation_key, payment_id, amount_minor) VALUES (?, ?, ?, ?)";
         String reserve = "UPDATE payments SET reserved_minor = reserved_minor + ? WHERE payment_id = ?";
         try (Connection connection = pool.getConnection()) {
-            if (update(connection, insert, BenchHttp.SCOPE, refund.key(), refund.payment(), refund.amountMinor())) {
+            if (update(connection, insert, BenchHttp.CALLER, refund.key(), refund.payment(), refund.amountMinor())) {
                 update(connection, reserve, refund.amountMinor(), refund.payment());
             }
             connection.commit();

@@ -27,7 +27,7 @@ final class SharedServers {
     final BenchCommand options;
     final Path folder = Folders.temporary("run");
     final String secret = UUID.randomUUID().toString();
-    final BenchHttp http = new BenchHttp(BenchHttp.SCOPE, secret, Wait.TIMEOUT);
+    final BenchHttp http = new BenchHttp(BenchHttp.CALLER, secret, Wait.TIMEOUT);
     final FakeLedger provider = new FakeLedger();
     final int providerPort = Ports.free();
     final DatabaseServer mysql;

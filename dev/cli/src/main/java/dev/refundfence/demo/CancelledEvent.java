@@ -7,8 +7,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,7 @@ final class CancelledEvent implements AutoCloseable {
     private static final long CAPTURED_MINOR = 30_000;
 
     final int tickets;
-    private final StandInStripe stripe = new StandInStripe();
+    private final FakeStripe stripe = new FakeStripe();
     private final Set<String> ticketsReceived = new HashSet<>();
     private final Set<String> refusedForFunds = new HashSet<>();
     private final Map<String, Long> singlesRequestedAt = new HashMap<>();
@@ -54,7 +54,7 @@ final class CancelledEvent implements AutoCloseable {
     /** Adds the provider to the plan, with a rate limit at which the sends take at least 40 seconds from 500 tickets up. */
     StackPlan addTo(StackPlan plan) {
         return plan.with(stripe.environment(PROVIDER))
-                .with("REFUNDS_PROVIDERS_STRIPE_CALLS_PER_SECOND", "" + Math.max(25, tickets / 20));
+                .with("REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "" + Math.max(25, tickets / 20));
     }
 
     /** The file of refunds. Each line carries its payment. */
@@ -89,7 +89,7 @@ final class CancelledEvent implements AutoCloseable {
         requests++;
         if (lostReplies < requests / LOSE_EVERY_NTH_REPLY) {
             lostReplies++;
-            stripe.injectFaults(payment, StandIn.Fault.REPLY_IS_LOST);
+            stripe.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
         }
     }
 

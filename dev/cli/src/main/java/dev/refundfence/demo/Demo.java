@@ -7,12 +7,12 @@ import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackClient;
+import dev.refundfence.services.StackCaller;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.StackState;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
 final class Demo implements Callable<Integer> {
 
     private static final String LEDGER = "ledger";
-    private static final String LEDGER_CLIENT = "refunds";
+    private static final String LEDGER_CALLER = "refunds";
     private static final int REFUNDS = 60;
     private static final int TICKETS = 500;
     // With fewer tickets, the batch could end before the demo has injected its last fault.
@@ -54,7 +54,7 @@ final class Demo implements Callable<Integer> {
             What to try next
               ./refunds demo --keep              decide two stuck refunds in a browser, and see them in Temporal's UI
               ./refunds demo --mass              a cancelled event, refunded from one file
-              ./refunds demo --provider stripe   the same faults at a stand-in for another provider
+              ./refunds demo --provider stripe   the same faults at a fake for another provider
               docs/tutorial/first-refund.md      your first refund, from a service of your own
               docs/explanation/fencing.md        why the late worker could not pay twice, with the SQL
             """;
@@ -79,7 +79,7 @@ final class Demo implements Callable<Integer> {
             names = "--provider",
             paramLabel = "NAME",
             description =
-                    "In place of the ledger, our stand-in for stripe, adyen, paypal, mollie, linepay, ecpay, tappay or newebpay. No account is needed.")
+                    "In place of the ledger, our fake for stripe, adyen, paypal, mollie, linepay, ecpay, tappay or newebpay. No account is needed.")
     private String provider = LEDGER;
 
     @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")
@@ -115,7 +115,7 @@ final class Demo implements Callable<Integer> {
                 return runOnNewStack(event.addTo(plan), out, stack -> runMassDemo(event, stack, plan.folder(), out));
             }
         }
-        try (StandInShop shop = provider.equals(LEDGER) ? null : new StandInShop(provider)) {
+        try (FakeProviderShop shop = provider.equals(LEDGER) ? null : new FakeProviderShop(provider)) {
             return runOnNewStack(
                     shop == null ? plan : shop.addTo(plan), out, stack -> demonstrate(stack, shop, leaveReviews, out));
         }
@@ -175,17 +175,17 @@ final class Demo implements Callable<Integer> {
         }
     }
 
-    private boolean demonstrate(Stack stack, @Nullable StandInShop shop, boolean leaveReviews, PrintStream out) {
-        List<RefundOrder> orders =
+    private boolean demonstrate(Stack stack, @Nullable FakeProviderShop shop, boolean leaveReviews, PrintStream out) {
+        List<RefundRequest> requests =
                 ExampleFile.refunds(
                                 Folders.home().resolve("examples/refunds.csv"),
-                                stack.client().scope())
+                                stack.caller().caller())
                         .stream()
                         .limit(refundCount())
                         .toList();
         List<ShopPayment> payments = ExampleFile.payments(Folders.home().resolve("examples/refunds.csv"));
         if (shop != null) {
-            out.println("the provider is our own stand-in for " + provider
+            out.println("the provider is our own fake for " + provider
                     + ", and the contract's waits are cut to seconds");
             if (!shop.hasIdempotencyKeys()) {
                 out.println(
@@ -193,12 +193,12 @@ final class Demo implements Callable<Integer> {
             }
             shop.sendWebhooksTo(stack);
             List<ShopPayment> taken = shop.payments(payments);
-            return new Demonstration(stack, shop, !noKill, out).run(shop.orders(orders, taken), taken);
+            return new Demonstration(stack, shop, !noKill, out).run(shop.requests(requests, taken), taken);
         }
         DemoLedger ledger =
-                new DemoLedger(stack.ledger().url(), new Signer(LEDGER_CLIENT, SigningSecret.of(stack.ledgerSecret())));
+                new DemoLedger(stack.ledger().url(), new Signer(LEDGER_CALLER, SigningSecret.of(stack.ledgerSecret())));
         Demonstration demonstration = new Demonstration(stack, ledger, !noKill, out);
-        boolean clean = demonstration.run(orders, payments);
+        boolean clean = demonstration.run(requests, payments);
         if (clean) {
             try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
                 clean = new LateWorker(stack, ledger, records, out).run();
@@ -226,7 +226,7 @@ final class Demo implements Callable<Integer> {
 
     /** A client of the stack's application that signs as the stack's caller. */
     static HttpRefundClient client(Stack stack) {
-        StackClient caller = stack.client();
-        return new HttpRefundClient(URI.create(stack.applicationUrl()), caller.scope(), caller.secret());
+        StackCaller caller = stack.caller();
+        return new HttpRefundClient(URI.create(stack.applicationUrl()), caller.caller(), caller.secret());
     }
 }

@@ -4,10 +4,10 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class DemoOperators {
                 .build();
     }
 
-    private record Review(String scope, String operation_key, String state, String version) {}
+    private record Review(String caller, String operation_key, String state, String version) {}
 
     private record Reviews(List<Review> items) {}
 
@@ -80,11 +80,11 @@ final class DemoOperators {
      *
      * @return for each refund that was closed as unpaid, a request to replace it under a new operation key
      */
-    List<RefundOrder> decideByRefundedTotal() {
-        List<RefundOrder> again = new ArrayList<>();
+    List<RefundRequest> decideByRefundedTotal() {
+        List<RefundRequest> again = new ArrayList<>();
         for (Review review : openReviews()) {
             Details details = Objects.requireNonNull(proposer.get()
-                    .uri("/refunds/{scope}/{key}", review.scope(), review.operation_key())
+                    .uri("/refunds/{caller}/{key}", review.caller(), review.operation_key())
                     .retrieve()
                     .body(Details.class));
             Refund refund = details.refund();
@@ -98,8 +98,8 @@ final class DemoOperators {
                 continue;
             }
             if (paidAs == null) {
-                again.add(RefundOrder.of(
-                        review.scope(),
+                again.add(RefundRequest.of(
+                        review.caller(),
                         review.operation_key() + "-again",
                         refund.payment_id(),
                         refund.amount_minor(),
@@ -132,23 +132,23 @@ final class DemoOperators {
      * Proposes to book the refund with its requested amount, if it is in review. The proposal must name the provider's
      * id of the refund, which at the ledger is our provider key.
      */
-    void proposeBooking(RefundOrder order) {
-        RefundKey key = new RefundKey(new Scope(order.scope()), new OperationKey(order.operationKey()));
+    void proposeBooking(RefundRequest request) {
+        RefundKey key = new RefundKey(new Caller(request.caller()), new OperationKey(request.operationKey()));
         String refundId = ProviderKey.derive(key, ProviderKey.MAX_LENGTH).value();
         Map<String, Object> resolution = Map.of(
                 "resolution", "confirm_succeeded",
                 "provider_refund_id", refundId,
-                "moved_minor", order.amountMinor(),
+                "moved_minor", request.amountMinor(),
                 "evidence", "the ledger's statement",
                 "reason", "the full amount was paid; only the answer was wrong");
         openReviews().stream()
-                .filter(review -> review.operation_key().equals(order.operationKey()))
+                .filter(review -> review.operation_key().equals(request.operationKey()))
                 .forEach(review -> resolve(review, resolution).toBodilessEntity());
     }
 
     /** Restarts the refund's workflow, which is safe in any state. */
-    void unwedge(RefundOrder order) {
-        post(proposer, "/refunds/{scope}/{key}/unwedge", Map.of("reason", "no progress"), order.scope(), order.operationKey())
+    void restartWorkflow(RefundRequest request) {
+        post(proposer, "/refunds/{caller}/{key}/restart-workflow", Map.of("reason", "no progress"), request.caller(), request.operationKey())
                 .toBodilessEntity();
     }
 
@@ -167,7 +167,7 @@ final class DemoOperators {
     private RestClient.ResponseSpec resolve(Review review, Map<String, ?> resolution) {
         Map<String, Object> body = new HashMap<>(resolution);
         body.put("version", review.version());
-        return post(proposer, "/reviews/{scope}/{key}/resolutions", body, review.scope(), review.operation_key());
+        return post(proposer, "/reviews/{caller}/{key}/resolutions", body, review.caller(), review.operation_key());
     }
 
     /** Prepares a POST of JSON. It is sent when the response is read. */

@@ -7,7 +7,7 @@ import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Iterator;
@@ -35,20 +35,20 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     /**
      * Returns whether the three records agree and no refund is left open.
      *
-     * @param paid all payments of the shop; only those that {@code orders} refer to are captured
+     * @param paid all payments of the shop; only those that {@code requests} refer to are captured
      */
-    boolean run(List<RefundOrder> orders, List<ShopPayment> paid) {
+    boolean run(List<RefundRequest> requests, List<ShopPayment> paid) {
         return run(
-                orders,
+                requests,
                 paid,
                 payments -> provider.hasIdempotencyKeys()
-                        ? FaultScenario.all(orders, payments, provider.hasLookUp())
+                        ? FaultScenario.all(requests, payments, provider.hasLookUp())
                         : FaultScenario.withoutKeys());
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
-    boolean run(List<RefundOrder> orders, List<ShopPayment> paid, Function<List<ShopPayment>, List<FaultScenario>> plan) {
-        Set<String> wanted = orders.stream().map(RefundOrder::paymentId).collect(Collectors.toSet());
+    boolean run(List<RefundRequest> requests, List<ShopPayment> paid, Function<List<ShopPayment>, List<FaultScenario>> plan) {
+        Set<String> wanted = requests.stream().map(RefundRequest::paymentId).collect(Collectors.toSet());
         List<ShopPayment> payments = paid.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
                 .toList();
@@ -59,12 +59,12 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         out.printf(
                 Locale.ROOT,
                 "It asks for %d refunds, at a provider that fails on purpose.%s%n",
-                orders.size(),
+                requests.size(),
                 kill ? " Half way, the application is killed." : "");
         List<FaultScenario> scenarios = plan.apply(payments);
         provider.inject(scenarios);
 
-        RefundSubmitter.Result submitted = submit(orders, kill ? this::killAndRestart : () -> {});
+        RefundSubmitter.Result submitted = submit(requests, kill ? this::killAndRestart : () -> {});
         try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
             long returns = scenarios.stream().filter(FaultScenario::isReturn).count();
             awaitEnd(records, submitted.accepted(), returns);
@@ -98,9 +98,9 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         payments.forEach(provider::capture);
         register(payments);
         provider.inject(payments.stream().map(FaultScenario::causingReview).toList());
-        List<RefundOrder> orders = payments.stream()
-                .map(paid -> new RefundOrder(
-                        stack.client().scope(),
+        List<RefundRequest> requests = payments.stream()
+                .map(paid -> new RefundRequest(
+                        stack.caller().caller(),
                         paid.paymentId().replace("pay", "refund"),
                         paid.paymentId(),
                         paid.capturedMinor(),
@@ -108,13 +108,13 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                         "arrived damaged",
                         null))
                 .toList();
-        submit(orders, () -> {});
+        submit(requests, () -> {});
         DemoOperators reviewer = new DemoOperators(stack);
         long deadline = System.nanoTime() + STALL_TIMEOUT.toNanos();
-        while (reviewer.openReviewCount() < orders.size() && System.nanoTime() < deadline) {
+        while (reviewer.openReviewCount() < requests.size() && System.nanoTime() < deadline) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        reviewer.proposeBooking(orders.getLast());
+        reviewer.proposeBooking(requests.getLast());
         out.printf(Locale.ROOT, "%n%d more refunds are left waiting for a person at the desk%n", reviewer.openReviewCount());
     }
 
@@ -130,9 +130,9 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    private RefundSubmitter.Result submit(List<RefundOrder> orders, Runnable half) {
+    private RefundSubmitter.Result submit(List<RefundRequest> requests, Runnable half) {
         try (RefundSubmitter submission = new RefundSubmitter(stack)) {
-            return submission.submit(orders, half);
+            return submission.submit(requests, half);
         }
     }
 
@@ -142,7 +142,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     }
 
     /** Waits until all these refunds are closed, and this many are known to be returned. */
-    private void awaitEnd(ApplicationTables records, List<RefundOrder> accepted, long returned) {
+    private void awaitEnd(ApplicationTables records, List<RefundRequest> accepted, long returned) {
         DemoOperators reviewer = new DemoOperators(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
@@ -164,7 +164,7 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
                 // ("invalid history builder state"). Restarting the workflows gets them going again.
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");
-                    accepted.forEach(reviewer::unwedge);
+                    accepted.forEach(reviewer::restartWorkflow);
                     stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -172,11 +172,11 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
         }
     }
 
-    private void requestAgain(List<RefundOrder> unsent) {
+    private void requestAgain(List<RefundRequest> unsent) {
         if (!unsent.isEmpty()) {
-            unsent.forEach(order ->
+            unsent.forEach(request ->
                     out.println("a request never left, and operators have ended its refund; the shop asks again: "
-                            + order.operationKey()));
+                            + request.operationKey()));
             submit(unsent, () -> {});
         }
     }

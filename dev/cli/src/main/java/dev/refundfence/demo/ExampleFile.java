@@ -3,7 +3,7 @@ package dev.refundfence.demo;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.TextFiles;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -48,11 +48,11 @@ final class ExampleFile {
                 .toList();
     }
 
-    /** Reads each line as a refund request of the caller {@code scope}. */
-    static List<RefundOrder> refunds(Path file, String scope) {
+    /** Reads each line as a refund request of {@code caller}. */
+    static List<RefundRequest> refunds(Path file, String caller) {
         return read(file).stream()
-                .map(line -> new RefundOrder(
-                        scope,
+                .map(line -> new RefundRequest(
+                        caller,
                         line.text("operation_key"),
                         line.text("payment_id"),
                         line.minorUnits("amount_minor"),

@@ -1,7 +1,7 @@
 package dev.refundfence.demo;
 
 import dev.refundfence.demo.ExampleFile.ShopPayment;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,14 +32,14 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     }
 
     /** The demo's scenarios, far more frequent than at a real provider. Those that occur once each use one of {@code payments}. */
-    static List<FaultScenario> all(List<RefundOrder> orders, List<ShopPayment> payments, boolean hasLookUp) {
+    static List<FaultScenario> all(List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
                 new FaultScenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP),
                 new FaultScenario(
                         Map.of("do", "delay_after", "ms", TOO_LATE_MILLIS, "every", 37),
                         "answers that came too late",
                         LOOKED_UP)));
-        List<String> single = debitsWithOneRefund(orders, payments);
+        List<String> single = debitsWithOneRefund(requests, payments);
         if (single.size() >= 5) {
             scenarios.addAll(oneTimeScenarios(single));
         }
@@ -103,9 +103,9 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     }
 
     /** The debits with exactly one refund, so that a fault for the debit affects only that refund. */
-    private static List<String> debitsWithOneRefund(List<RefundOrder> orders, List<ShopPayment> payments) {
-        Map<String, Long> refunds = orders.stream()
-                .collect(Collectors.groupingBy(RefundOrder::paymentId, HashMap::new, Collectors.counting()));
+    private static List<String> debitsWithOneRefund(List<RefundRequest> requests, List<ShopPayment> payments) {
+        Map<String, Long> refunds = requests.stream()
+                .collect(Collectors.groupingBy(RefundRequest::paymentId, HashMap::new, Collectors.counting()));
         return payments.stream()
                 .filter(payment -> refunds.getOrDefault(payment.paymentId(), 0L) == 1)
                 .map(ShopPayment::debit)

@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
@@ -14,7 +14,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerProvider;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
@@ -64,7 +64,7 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, Pri
         SchemaAccess schema = stack.applicationSchema();
         try (HikariDataSource pool =
                 Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {
-            return stallAndWake(new Transactions(pool), new RefundKey(new Scope(stack.client().scope()), new OperationKey(ID)));
+            return stallAndWake(new Transactions(pool), new RefundKey(new Caller(stack.caller().caller()), new OperationKey(ID)));
         }
     }
 
@@ -75,7 +75,7 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, Pri
         records.useUpRateLimit(PAYMENT.provider(), Duration.ofSeconds(5));
         var noLimits = new DailyLimits(Map.of());
         var intake = new RefundIntake(database, any -> provider.contract(), noLimits, Map.of(), null, request -> {});
-        intake.accept(new RefundRequest(key, ID, AMOUNT, RefundRequest.Extras.NONE));
+        intake.accept(new ValidRefundRequest(key, ID, AMOUNT, ValidRefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
         ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);
         Fence fence = Objects.requireNonNull(claim.fence());
@@ -83,7 +83,7 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, Pri
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
         }
-        ProviderGateway.ProviderResult sent = provider.send(begun.order(), begun.sending());
+        ProviderGateway.ProviderResult sent = provider.send(begun.send(), begun.sending());
         out.printf(
                 "  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n",
                 AMOUNT, fence.attempt());

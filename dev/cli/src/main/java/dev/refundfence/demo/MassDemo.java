@@ -112,8 +112,8 @@ final class MassDemo {
     void upload() {
         batchId = Objects.requireNonNull(uploader.post()
                         .uri(
-                                "/batches?scope={scope}&name=festival.csv",
-                                stack.client().scope())
+                                "/batches?caller={caller}&name=festival.csv",
+                                stack.caller().caller())
                         .contentType(MediaType.parseMediaType("text/csv"))
                         .body(event.file())
                         .retrieve()

@@ -7,7 +7,7 @@ import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.RefundOrder;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -36,12 +36,12 @@ final class RefundSubmitter implements AutoCloseable {
     private static final int MAX_TRIES = 120;
 
     /** {@code refusals}: for each request that was not accepted, its key and the reason, ready to print. */
-    record Result(List<RefundOrder> accepted, List<String> refusals) {
+    record Result(List<RefundRequest> accepted, List<String> refusals) {
 
         /** The accepted requests, summed by payment. */
         Map<String, RefundTotal> totalsByPayment() {
             Map<String, RefundTotal> asked = new HashMap<>();
-            accepted.forEach(order -> asked.merge(order.paymentId(), RefundTotal.ZERO.plusRefund(order.amountMinor()), RefundTotal::plus));
+            accepted.forEach(request -> asked.merge(request.paymentId(), RefundTotal.ZERO.plusRefund(request.amountMinor()), RefundTotal::plus));
             return asked;
         }
 
@@ -63,29 +63,29 @@ final class RefundSubmitter implements AutoCloseable {
         // The stack's Temporal server has only the default namespace.
         client = new TemporalRefundClient(
                 WorkflowClient.newInstance(stubs),
-                stack.client().scope(),
-                stack.client().secret());
+                stack.caller().caller(),
+                stack.caller().secret());
     }
 
     /**
      * Submits all requests. {@code atHalfWay} runs on another thread once half of them have a response, and has ended
      * when this returns.
      */
-    Result submit(List<RefundOrder> orders, Runnable atHalfWay) {
-        Queue<RefundOrder> accepted = new ConcurrentLinkedQueue<>();
+    Result submit(List<RefundRequest> requests, Runnable atHalfWay) {
+        Queue<RefundRequest> accepted = new ConcurrentLinkedQueue<>();
         Queue<String> refusals = new ConcurrentLinkedQueue<>();
         AtomicInteger answered = new AtomicInteger();
-        int halfWay = Math.max(1, orders.size() / 2);
+        int halfWay = Math.max(1, requests.size() / 2);
         FutureTask<Object> atHalf = new FutureTask<>(Executors.callable(atHalfWay));
-        try (ProgressDisplay bar = new ProgressDisplay("asking", orders.size());
+        try (ProgressDisplay bar = new ProgressDisplay("asking", requests.size());
                 ExecutorService shop = Executors.newFixedThreadPool(THREADS);
                 ExecutorService aside = Executors.newSingleThreadExecutor()) {
-            List<? extends Future<?>> asked = orders.stream()
-                    .map(order -> shop.submit(() -> {
-                        refusal(request(order, atHalf))
+            List<? extends Future<?>> asked = requests.stream()
+                    .map(request -> shop.submit(() -> {
+                        refusal(request(request, atHalf))
                                 .ifPresentOrElse(
-                                        reason -> refusals.add(order.operationKey() + ": " + reason),
-                                        () -> accepted.add(order));
+                                        reason -> refusals.add(request.operationKey() + ": " + reason),
+                                        () -> accepted.add(request));
                         bar.step();
                         if (answered.incrementAndGet() == halfWay) {
                             aside.execute(atHalf);
@@ -93,7 +93,7 @@ final class RefundSubmitter implements AutoCloseable {
                     }))
                     .toList();
             asked.forEach(order -> await(order, "a refund request failed"));
-            if (!orders.isEmpty()) {
+            if (!requests.isEmpty()) {
                 await(atHalf, "the action half way through the requests failed");
             }
         }
@@ -110,16 +110,16 @@ final class RefundSubmitter implements AutoCloseable {
         };
     }
 
-    private Acceptance request(RefundOrder order, Future<?> atHalf) {
+    private Acceptance request(RefundRequest request, Future<?> atHalf) {
         for (int tries = 1; ; tries++) {
             // If the restart half way has failed, every request would time out in turn and hide that cause.
             if (atHalf.state() == Future.State.FAILED) {
                 throw new IllegalStateException("the action half way through the requests failed", atHalf.exceptionNow());
             }
             try {
-                Money amount = new Money(order.amountMinor(), order.currency());
+                Money amount = new Money(request.amountMinor(), request.currency());
                 return client.request(
-                        new NewRefund(order.operationKey(), order.paymentId(), amount, order.reason(), Map.of()));
+                        new NewRefund(request.operationKey(), request.paymentId(), amount, request.reason(), Map.of()));
             } catch (IllegalArgumentException malformed) {
                 return new Acceptance.Refused("body_invalid", String.valueOf(malformed.getMessage()));
             } catch (NoAnswerException e) {

@@ -9,7 +9,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.ServiceMissingException;
-import dev.refundfence.services.StackClient;
+import dev.refundfence.services.StackCaller;
 import dev.refundfence.services.StackState;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
@@ -76,7 +76,7 @@ final class TestPayment implements Callable<Integer> {
         // The debit comes before the registration, because the ledger refuses a known id with another amount. The
         // application would accept a higher amount as a further capture.
         ledger.capture(new ShopPayment(id, "ledger", payment.providerPaymentId(), captured.minor(), currency));
-        if (new HttpRefundClient(application, StackClient.SCOPE, LoginFile.clientSecret(LocalStack.folder()))
+        if (new HttpRefundClient(application, StackCaller.CALLER, LoginFile.callerSecret(LocalStack.folder()))
                         .register(payment)
                 instanceof Registration.Refused refused) {
             throw new IllegalArgumentException(refused.message());
@@ -87,7 +87,7 @@ final class TestPayment implements Callable<Integer> {
         }
         System.out.printf(
                 "payment %s of %s is registered for caller %s, with provider ledger as %s%n",
-                id, captured, StackClient.SCOPE, payment.providerPaymentId());
+                id, captured, StackCaller.CALLER, payment.providerPaymentId());
         return ExitStatus.SUCCESS;
     }
 

@@ -91,7 +91,7 @@ final class Up implements Callable<Integer> {
     }
 
     private static void printLoginHints(Progress progress) {
-        progress.say("a caller needs REFUND_FENCE_URL, _SCOPE, and _SECRET or _BEARER_KEY. This loads them, and the"
+        progress.say("a caller needs REFUND_FENCE_URL, _CALLER, and _SECRET or _BEARER_KEY. This loads them, and the"
                 + " operator's DESK_PASSWORD: . " + LoginFile.callerScript(LocalStack.folder()));
         progress.say(
                 "all logins are in " + LoginFile.path(LocalStack.folder()) + "; each start of the stack makes new ones");

@@ -67,6 +67,6 @@ class MassReportTest {
         report.write(docs);
 
         assertThat(page).content().contains("kept", "100.0 %").doesNotContain("stale");
-        assertThat(images.resolve("benchmark-mass.svg")).content().contains("Refund Fence: calls a second");
+        assertThat(images.resolve("benchmark-mass.svg")).content().contains("Refund Fence: requests a second");
     }
 }

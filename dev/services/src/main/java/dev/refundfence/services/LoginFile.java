@@ -24,7 +24,7 @@ public final class LoginFile {
     static void save(Path folder, StackSettings settings) {
         Properties logins = new Properties();
         logins.setProperty(
-                "client." + settings.client.scope(), settings.client.secret());
+                "caller." + settings.caller.caller(), settings.caller.secret());
         Stream.of(settings.operators.first(), settings.operators.second())
                 .forEach(operator -> logins.setProperty("operator." + operator.name(), operator.secret()));
         logins.setProperty("ledger.secret", settings.ledgerSecret);
@@ -40,8 +40,8 @@ public final class LoginFile {
     }
 
     /** The signing secret of the stack's caller. */
-    public static String clientSecret(Path folder) {
-        return Folders.properties(path(folder)).getProperty("client." + StackClient.SCOPE, "");
+    public static String callerSecret(Path folder) {
+        return Folders.properties(path(folder)).getProperty("caller." + StackCaller.CALLER, "");
     }
 
     /** The secret that signs requests to the ledger, whose only caller is named {@code refunds}. */
@@ -58,9 +58,9 @@ public final class LoginFile {
     public static void saveCallerScript(Path folder, Stack stack) {
         Map<String, String> variables = new TreeMap<>(Map.of(
                 "REFUND_FENCE_URL", stack.applicationUrl(),
-                "REFUND_FENCE_SCOPE", stack.client().scope(),
-                "REFUND_FENCE_SECRET", stack.client().secret(),
-                "REFUND_FENCE_BEARER_KEY", stack.client().bearerKey(),
+                "REFUND_FENCE_CALLER", stack.caller().caller(),
+                "REFUND_FENCE_SECRET", stack.caller().secret(),
+                "REFUND_FENCE_BEARER_KEY", stack.caller().bearerKey(),
                 "DESK_PASSWORD", stack.operators().first().secret()));
         SchemaAccess shop = stack.database().createSchema("shop");
         variables.putAll(Map.of(

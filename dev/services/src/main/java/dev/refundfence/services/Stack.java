@@ -185,8 +185,8 @@ public final class Stack implements AutoCloseable {
     }
 
     /** The caller that may request refunds over HTTP. */
-    public StackClient client() {
-        return settings.client;
+    public StackCaller caller() {
+        return settings.caller;
     }
 
     public DatabaseServer database() {

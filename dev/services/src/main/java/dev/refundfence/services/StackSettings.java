@@ -22,7 +22,7 @@ final class StackSettings {
 
     final SchemaAccess applicationSchema;
     final SchemaAccess ledgerSchema;
-    final StackClient client = StackClient.generate();
+    final StackCaller caller = StackCaller.generate();
     final StackOperators operators = StackOperators.generate();
 
     /** The secret with which the application signs its requests to the ledger. */
@@ -47,8 +47,8 @@ final class StackSettings {
         Map<String, String> environment = new HashMap<>(applicationVariables(temporal.address()));
         environment.putAll(operators.variables());
         environment.put(
-                "REFUNDS_CLIENTS_" + StackClient.SCOPE.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
-                client.bearerKeyHash());
+                "REFUNDS_CALLERS_" + StackCaller.CALLER.toUpperCase(Locale.ROOT) + "_BEARERKEYHASHES_0",
+                caller.bearerKeyHash());
         temporal.uiUrl().ifPresent(url -> environment.put("REFUNDS_DESK_TEMPORAL_UI", url));
         // The application looks for plugins beside its jar, but it runs from a copy of that jar.
         environment.put("REFUNDS_PLUGINS", "" + Folders.home().resolve("src/target/plugins"));
@@ -81,7 +81,7 @@ final class StackSettings {
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_BASE_URL", "http://127.0.0.1:" + plan.port(StackPort.LEDGER)),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_SECRET", ledgerSecret),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0", webhookSecret),
-                Map.entry("REFUNDS_CLIENTS_" + client.scope().toUpperCase(Locale.ROOT) + "_SECRETS_0", client.secret()),
+                Map.entry("REFUNDS_CALLERS_" + caller.caller().toUpperCase(Locale.ROOT) + "_SECRETS_0", caller.secret()),
                 Map.entry("SERVER_PORT", "" + plan.port(StackPort.APPLICATION)),
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }
@@ -105,11 +105,11 @@ final class StackSettings {
     /** The ledger migrates its own schema with its only user. */
     Map<String, String> ledgerVariables() {
         Map<String, String> variables = new HashMap<>(LedgerCommand.environment(ledgerSchema));
-        variables.put("LEDGER_CLIENTS_REFUNDS_SECRETS_0", ledgerSecret);
+        variables.put("LEDGER_CALLERS_REFUNDS_SECRETS_0", ledgerSecret);
         variables.put(
-                "LEDGER_CLIENTS_REFUNDS_WEBHOOK_URL",
+                "LEDGER_CALLERS_REFUNDS_WEBHOOK_URL",
                 "http://127.0.0.1:" + plan.port(StackPort.APPLICATION) + "/webhooks/ledger");
-        variables.put("LEDGER_CLIENTS_REFUNDS_WEBHOOK_SECRET", webhookSecret);
+        variables.put("LEDGER_CALLERS_REFUNDS_WEBHOOK_SECRET", webhookSecret);
         variables.put("SERVER_PORT", "" + plan.port(StackPort.LEDGER));
         variables.put("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.LEDGER_MANAGEMENT));
         return variables;

@@ -16,7 +16,7 @@ public final class TemporalServer implements AutoCloseable {
             "RefundState", "Keyword",
             "RefundNextAction", "Keyword",
             "RefundProvider", "Keyword",
-            "RefundScope", "Keyword",
+            "RefundCaller", "Keyword",
             "RefundPaymentId", "Keyword",
             "RefundReviewReason", "Keyword",
             "RefundAttempt", "Int",

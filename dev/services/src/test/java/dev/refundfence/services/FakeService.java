@@ -14,7 +14,7 @@ import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 
 /**
- * A stand-in for the ledger and the application. It is ready at once, and prints its environment, its arguments and when it is
+ * A fake for the ledger and the application. It is ready at once, and prints its environment, its arguments and when it is
  * stopped.
  */
 public final class FakeService {

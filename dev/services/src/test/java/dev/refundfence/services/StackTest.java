@@ -64,7 +64,7 @@ class StackTest {
         assertThat(log("application.log"))
                 .contains("arguments serve")
                 .anyMatch(line -> line.startsWith("REFUNDS_DB_URL=jdbc:mysql://127.0.0.1:"))
-                .anyMatch(line -> line.matches("REFUNDS_CLIENTS_SHOP_SECRETS_0=\\w{32,}"))
+                .anyMatch(line -> line.matches("REFUNDS_CALLERS_SHOP_SECRETS_0=\\w{32,}"))
                 .anyMatch(line -> line.startsWith("REFUNDS_PROVIDERS_LEDGER_BASE_URL=http://127.0.0.1:"));
 
         Process killed = owner();

@@ -1,6 +1,6 @@
 package com.example.paper;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderContract;
@@ -39,7 +39,7 @@ final class PaperGateway implements ProviderGateway {
     }
 
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         return "{\"reference\":%s,\"payment\":%s,\"cents\":%s,\"currency\":%s}"
                 .formatted(
                         Json.quoted(send.providerKey().value()),
@@ -49,12 +49,12 @@ final class PaperGateway implements ProviderGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         return read(send, exchange("POST", "/refunds", send.sentRequest()), "422 refused", new Declined("refused"));
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, LookupWay way) {
+    public ProviderResult lookUp(SendRequest send, LookupWay way) {
         HttpResult reply = exchange("GET", "/refunds/" + send.providerKey().value(), "");
         return read(send, reply, "404 no such refund", new NotFound("by our reference"));
     }
@@ -68,7 +68,7 @@ final class PaperGateway implements ProviderGateway {
      * Interprets a reply. It is either a refund, or the one {@code error} that Paper documents for this request, which
      * has the outcome {@code meaning}. Anything else is unknown.
      */
-    private static ProviderResult read(CallOrder send, HttpResult http, String error, ProviderOutcome meaning) {
+    private static ProviderResult read(SendRequest send, HttpResult http, String error, ProviderOutcome meaning) {
         return ProviderResult.fromHttp(http, reply -> {
             Json body = Json.parse(reply.body());
             ParsedRefund refund = reply.status() == 200 ? PaperJson.refund(body) : null;

@@ -67,7 +67,7 @@ class PaperSuiteTest extends ProviderSuite {
 
     private String refund(RefundCase reported) {
         String done = """
-                {"id":"r7","reference":"%s","payment":"pay-1","cents":1500,"currency":"EUR","state":"paid","to":"%s"}""".formatted(order().providerKey(), PERSONAL_DATA);
+                {"id":"r7","reference":"%s","payment":"pay-1","cents":1500,"currency":"EUR","state":"paid","to":"%s"}""".formatted(sendRequest().providerKey(), PERSONAL_DATA);
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("paid", "in_the_tray");

@@ -67,11 +67,11 @@ public final class Audit {
         Field<Long> signed = when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED_AMOUNT.neg()).otherwise(MOVED_AMOUNT);
         Field<BigDecimal> recomputed =
                 WALLETS.OPENING_MINOR.cast(BigDecimal.class).plus(coalesce(sum(signed), inline(BigDecimal.ZERO)));
-        return sql.select(WALLETS.SCOPE, WALLETS.ACCOUNT_ID, WALLETS.BALANCE_MINOR, recomputed)
+        return sql.select(WALLETS.CALLER, WALLETS.ACCOUNT_ID, WALLETS.BALANCE_MINOR, recomputed)
                 .from(WALLETS)
                 .leftJoin(WALLET_TX)
-                .on(WALLET_TX.SCOPE.eq(WALLETS.SCOPE), WALLET_TX.ACCOUNT_ID.eq(WALLETS.ACCOUNT_ID), MOVES_MONEY)
-                .groupBy(WALLETS.SCOPE, WALLETS.ACCOUNT_ID, WALLETS.OPENING_MINOR, WALLETS.BALANCE_MINOR)
+                .on(WALLET_TX.CALLER.eq(WALLETS.CALLER), WALLET_TX.ACCOUNT_ID.eq(WALLETS.ACCOUNT_ID), MOVES_MONEY)
+                .groupBy(WALLETS.CALLER, WALLETS.ACCOUNT_ID, WALLETS.OPENING_MINOR, WALLETS.BALANCE_MINOR)
                 .having(WALLETS.BALANCE_MINOR.cast(BigDecimal.class).ne(recomputed))
                 .fetch(row -> difference("balance_minor of a wallet", row));
     }
@@ -82,12 +82,12 @@ public final class Audit {
      */
     private static List<Difference> checkDebitTotals(DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refunds) {
         Field<BigDecimal> recomputed = coalesce(sum(summed), inline(BigDecimal.ZERO));
-        return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, stored, recomputed)
+        return sql.select(DEBIT.CALLER, DEBIT.TX_ID, stored, recomputed)
                 .from(DEBIT)
                 .leftJoin(REFUND)
                 .on(references(REFUND, DEBIT), REFUND.OP.eq(Op.REFUND.name()), refunds)
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
-                .groupBy(DEBIT.SCOPE, DEBIT.TX_ID, stored)
+                .groupBy(DEBIT.CALLER, DEBIT.TX_ID, stored)
                 .having(stored.cast(BigDecimal.class).ne(recomputed))
                 .fetch(row -> difference(stored.getName() + " of a debit", row));
     }
@@ -96,12 +96,12 @@ public final class Audit {
     private static List<Difference> checkSettlements(DSLContext sql) {
         Field<Integer> settled = count(SETTLEMENT.TX_ID);
         Field<Integer> expected = when(DEBIT.SETTLED_AT.isNull(), 0).otherwise(1);
-        return sql.select(DEBIT.SCOPE, DEBIT.TX_ID, expected, settled)
+        return sql.select(DEBIT.CALLER, DEBIT.TX_ID, expected, settled)
                 .from(DEBIT)
                 .leftJoin(SETTLEMENT)
                 .on(references(SETTLEMENT, DEBIT), SETTLEMENT.OP.eq(Op.SETTLEMENT.name()), SETTLEMENT.STATUS.eq(OK))
                 .where(DEBIT.OP.eq(Op.DEBIT.name()))
-                .groupBy(DEBIT.SCOPE, DEBIT.TX_ID, DEBIT.SETTLED_AT)
+                .groupBy(DEBIT.CALLER, DEBIT.TX_ID, DEBIT.SETTLED_AT)
                 .having(settled.ne(expected))
                 .fetch(row -> difference("settlements of a debit", row));
     }
@@ -111,7 +111,7 @@ public final class Audit {
      */
     private static List<Difference> checkDebitReferences(DSLContext sql) {
         return sql.select(
-                        WALLET_TX.SCOPE, WALLET_TX.TX_ID, WALLET_TX.REF_TX, inline("no such debit of the same wallet"))
+                        WALLET_TX.CALLER, WALLET_TX.TX_ID, WALLET_TX.REF_TX, inline("no such debit of the same wallet"))
                 .from(WALLET_TX)
                 .leftAntiJoin(DEBIT)
                 .on(
@@ -126,21 +126,21 @@ public final class Audit {
     /** Finds entries that belong to no wallet of the same currency. No foreign key does that. */
     private static List<Difference> checkWalletReferences(DSLContext sql) {
         return sql.select(
-                        WALLET_TX.SCOPE,
+                        WALLET_TX.CALLER,
                         WALLET_TX.TX_ID,
                         WALLET_TX.ACCOUNT_ID,
                         inline("no such wallet in this currency"))
                 .from(WALLET_TX)
                 .leftAntiJoin(WALLETS)
                 .on(
-                        WALLETS.SCOPE.eq(WALLET_TX.SCOPE),
+                        WALLETS.CALLER.eq(WALLET_TX.CALLER),
                         WALLETS.ACCOUNT_ID.eq(WALLET_TX.ACCOUNT_ID),
                         WALLETS.CURRENCY.eq(WALLET_TX.CURRENCY))
                 .fetch(row -> difference("account_id of an entry", row));
     }
 
     private static Condition references(WalletTx entry, WalletTx debit) {
-        return entry.SCOPE.eq(debit.SCOPE).and(entry.REF_TX.eq(debit.TX_ID));
+        return entry.CALLER.eq(debit.CALLER).and(entry.REF_TX.eq(debit.TX_ID));
     }
 
     private static Difference difference(String rule, Record row) {
@@ -155,7 +155,7 @@ public final class Audit {
      * A stored sum that differs from the entries, or an entry that breaks a rule that no constraint can express.
      *
      * @param rule the name of the broken rule
-     * @param identity the row: scope and name
+     * @param identity the row: caller and name
      * @param stored the stored value
      * @param recomputed the value computed from the entries
      */

@@ -29,8 +29,8 @@ public final class Book {
     }
 
     /** Books the request with {@link Execution#AT_ONCE}. */
-    public BookingResult book(Order order) {
-        return book(order, Execution.AT_ONCE);
+    public BookingResult book(EntryRequest request) {
+        return book(request, Execution.AT_ONCE);
     }
 
     /**
@@ -40,21 +40,21 @@ public final class Book {
      * @throws Busy if rows stayed locked too long; nothing was booked
      * @throws CommitUnknownException if the COMMIT was not acknowledged; repeat the request to learn what happened
      */
-    public BookingResult book(Order order, Execution execution) {
-        Optional<Refusal> invalid = Rules.validate(order);
+    public BookingResult book(EntryRequest request, Execution execution) {
+        Optional<Refusal> invalid = Rules.validate(request);
         if (invalid.isPresent()) {
             // An invalid request is never stored, so an entry under its key must come from a different request. That
             // conflict is reported in preference to the validation error.
-            return find(order.key()).isPresent() ? keyConflict(order) : new BookingResult.Refused(invalid.get());
+            return find(request.key()).isPresent() ? keyConflict(request) : new BookingResult.Refused(invalid.get());
         }
         for (int tries = 1; ; tries++) {
             try {
                 return transactions.run(sql -> {
-                    BookingResult booked = Posting.post(sql, order, execution);
+                    BookingResult booked = Posting.post(sql, request, execution);
                     return new TransactionResult<>(booked, booked instanceof BookingResult.Stored);
                 });
             } catch (DuplicateKeyException duplicate) {
-                Optional<BookingResult> earlier = replayOrConflict(order);
+                Optional<BookingResult> earlier = replayOrConflict(request);
                 if (earlier.isPresent()) {
                     return earlier.get();
                 }
@@ -95,7 +95,7 @@ public final class Book {
         });
     }
 
-    /** The entry's stored result, with a debit's current refunded amount; empty if this scope has no such entry. */
+    /** The entry's stored result, with a debit's current refunded amount; empty if this caller has no such entry. */
     public Optional<EntryResult> find(EntryKey key) {
         return findEntry(key).map(StoredEntry::currentResult);
     }
@@ -105,7 +105,7 @@ public final class Book {
      *
      * @param afterTxId the last key of the previous page; null for the first page
      * @param limit the most entries to return, at least 1
-     * @return empty if this scope has no such debit
+     * @return empty if this caller has no such debit
      */
     public Optional<List<EntryResult>> refundsOf(EntryKey debit, @Nullable String afterTxId, int limit) {
         return transactions.read(sql -> {
@@ -118,19 +118,19 @@ public final class Book {
         });
     }
 
-    private Optional<BookingResult> replayOrConflict(Order order) {
-        return findEntry(order.key())
-                .map(entry -> entry.isRepeatedBy(order) ? new BookingResult.Stored(entry.replay()) : keyConflict(order));
+    private Optional<BookingResult> replayOrConflict(EntryRequest request) {
+        return findEntry(request.key())
+                .map(entry -> entry.isRepeatedBy(request) ? new BookingResult.Stored(entry.replay()) : keyConflict(request));
     }
 
     private Optional<StoredEntry> findEntry(EntryKey key) {
         return transactions.read(sql -> new EntryRows(sql).find(key));
     }
 
-    private static BookingResult keyConflict(Order order) {
+    private static BookingResult keyConflict(EntryRequest request) {
         return new BookingResult.Refused(new Refusal(
                 Reason.IDEMPOTENCY_KEY_CONFLICT,
-                "Idempotency-Key " + order.key().txId()
+                "Idempotency-Key " + request.key().txId()
                         + " was used for another operation, account, amount, currency or ref_tx; use a new key for a new"
                         + " movement, or repeat the first request unchanged"));
     }
@@ -156,7 +156,7 @@ public final class Book {
         /** Nothing changed; {@code answer} is the refund's current state. */
         record NotApplied(EntryResult answer, NotAppliedReason why) implements ChangeResult {}
 
-        /** This scope has no refund under this key. */
+        /** This caller has no refund under this key. */
         record NoSuchRefund() implements ChangeResult {}
 
         /** Why a change was not made. */

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.book;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an entry, as stored and returned to the client. Amounts are minor units of {@code currency}.
+ * The result of an entry, as stored and returned to the caller. Amounts are minor units of {@code currency}.
  *
  * @param op what the entry does
  * @param status the business result

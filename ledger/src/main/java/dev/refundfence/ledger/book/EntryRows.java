@@ -2,7 +2,7 @@ package dev.refundfence.ledger.book;
 
 import static dev.refundfence.ledger.schema.Tables.WALLET_TX;
 
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import dev.refundfence.ledger.book.StoredEntry.Totals;
 import dev.refundfence.sql.TransactionRunner;
@@ -41,18 +41,18 @@ final class EntryRows {
      *
      * @return false if the lock wait timed out
      */
-    boolean insert(Order order) {
-        Movement movement = movement(order);
+    boolean insert(EntryRequest request) {
+        Movement movement = movement(request);
         try {
             sql.insertInto(WALLET_TX)
-                    .set(WALLET_TX.SCOPE, order.key().scope())
-                    .set(WALLET_TX.TX_ID, order.key().txId())
-                    .set(WALLET_TX.OP, order.op().name())
+                    .set(WALLET_TX.CALLER, request.key().caller())
+                    .set(WALLET_TX.TX_ID, request.key().txId())
+                    .set(WALLET_TX.OP, request.op().name())
                     .set(WALLET_TX.ACCOUNT_ID, movement.accountId())
                     .set(WALLET_TX.AMOUNT_MINOR, movement.amountMinor())
                     .set(WALLET_TX.CURRENCY, movement.currency())
-                    .set(WALLET_TX.REQUEST_HASH, order.hash())
-                    .set(WALLET_TX.REF_TX, order.referencedDebit())
+                    .set(WALLET_TX.REQUEST_HASH, request.hash())
+                    .set(WALLET_TX.REF_TX, request.referencedDebit())
                     .set(WALLET_TX.STATUS, Status.PENDING.name())
                     .execute();
             return true;
@@ -64,11 +64,11 @@ final class EntryRows {
         }
     }
 
-    private static Movement movement(Order order) {
-        return switch (order) {
-            case Order.Debit debit -> debit.movement();
-            case Order.Refund refund -> refund.movement();
-            case Order.Settlement settlement -> MOVEMENT_PLACEHOLDER;
+    private static Movement movement(EntryRequest request) {
+        return switch (request) {
+            case EntryRequest.Debit debit -> debit.movement();
+            case EntryRequest.Refund refund -> refund.movement();
+            case EntryRequest.Settlement settlement -> MOVEMENT_PLACEHOLDER;
         };
     }
 
@@ -78,7 +78,7 @@ final class EntryRows {
      */
     void insertTombstone(EntryKey debit, Movement refund) {
         sql.insertInto(WALLET_TX)
-                .set(WALLET_TX.SCOPE, debit.scope())
+                .set(WALLET_TX.CALLER, debit.caller())
                 .set(WALLET_TX.TX_ID, debit.txId())
                 .set(WALLET_TX.OP, Op.DEBIT.name())
                 .set(WALLET_TX.ACCOUNT_ID, refund.accountId())
@@ -164,7 +164,7 @@ final class EntryRows {
     List<StoredEntry> refundsOf(EntryKey debit, @Nullable String afterTxId, int limit) {
         Condition after = afterTxId == null ? DSL.noCondition() : WALLET_TX.TX_ID.gt(afterTxId);
         return sql.selectFrom(WALLET_TX)
-                .where(WALLET_TX.SCOPE.eq(debit.scope()))
+                .where(WALLET_TX.CALLER.eq(debit.caller()))
                 .and(WALLET_TX.REF_TX.eq(debit.txId()))
                 .and(WALLET_TX.OP.eq(Op.REFUND.name()))
                 .and(after)
@@ -181,12 +181,12 @@ final class EntryRows {
     }
 
     private static Condition hasKey(EntryKey key) {
-        return WALLET_TX.SCOPE.eq(key.scope()).and(WALLET_TX.TX_ID.eq(key.txId()));
+        return WALLET_TX.CALLER.eq(key.caller()).and(WALLET_TX.TX_ID.eq(key.txId()));
     }
 
     private static StoredEntry read(Record row) {
         return new StoredEntry(
-                new EntryKey(row.get(WALLET_TX.SCOPE), row.get(WALLET_TX.TX_ID)),
+                new EntryKey(row.get(WALLET_TX.CALLER), row.get(WALLET_TX.TX_ID)),
                 Op.valueOf(row.get(WALLET_TX.OP)),
                 new Movement(
                         row.get(WALLET_TX.ACCOUNT_ID), row.get(WALLET_TX.AMOUNT_MINOR), row.get(WALLET_TX.CURRENCY)),

@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.book;
 
 import dev.refundfence.ledger.book.Book.BookingResult;
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.StateTable.Cause;
 import java.util.Optional;
@@ -16,26 +16,26 @@ final class Posting {
 
     private final EntryRows entries;
     private final WalletRows wallets;
-    private final Order order;
+    private final EntryRequest request;
     private final Movement movement;
 
-    private Posting(DSLContext sql, Order order, Movement movement) {
+    private Posting(DSLContext sql, EntryRequest request, Movement movement) {
         this.entries = new EntryRows(sql);
         this.wallets = new WalletRows(sql);
-        this.order = order;
+        this.request = request;
         this.movement = movement;
     }
 
     /** Reserves the request's key by inserting its entry, and continues only if that succeeds. */
-    static BookingResult post(DSLContext sql, Order order, Execution execution) {
-        if (!new EntryRows(sql).insert(order)) {
+    static BookingResult post(DSLContext sql, EntryRequest request, Execution execution) {
+        if (!new EntryRows(sql).insert(request)) {
             return new BookingResult.InProgress();
         }
-        return switch (order) {
-            case Order.Debit debit -> new Posting(sql, debit, debit.movement()).debit();
-            case Order.Refund refund ->
+        return switch (request) {
+            case EntryRequest.Debit debit -> new Posting(sql, debit, debit.movement()).debit();
+            case EntryRequest.Refund refund ->
                 new Posting(sql, refund, refund.movement()).refund(refund.key().withTxId(refund.refTx()), execution);
-            case Order.Settlement settlement -> settle(sql, settlement);
+            case EntryRequest.Settlement settlement -> settle(sql, settlement);
         };
     }
 
@@ -97,9 +97,9 @@ final class Posting {
     }
 
     /** A settlement takes its wallet and amount from its debit. */
-    private static BookingResult settle(DSLContext sql, Order.Settlement order) {
+    private static BookingResult settle(DSLContext sql, EntryRequest.Settlement request) {
         EntryRows entries = new EntryRows(sql);
-        EntryKey debitKey = order.key().withTxId(order.refTx());
+        EntryKey debitKey = request.key().withTxId(request.refTx());
         if (!entries.exists(debitKey)) {
             return new BookingResult.Refused(Rules.unknownDebit(debitKey));
         }
@@ -108,7 +108,7 @@ final class Posting {
         if (refusal.isPresent()) {
             return new BookingResult.Refused(refusal.get());
         }
-        Posting posting = new Posting(sql, order, debit.movement());
+        Posting posting = new Posting(sql, request, debit.movement());
         // The wallet is locked although nothing moves, so that the reported balance is the one right after this entry.
         long balance = posting.lockWallet().orElseThrow().balanceMinor();
         Status status = Rules.settlementStatus(debit);
@@ -119,14 +119,14 @@ final class Posting {
     }
 
     private Optional<Wallet> lockWallet() {
-        return wallets.lock(order.key().scope(), movement.accountId());
+        return wallets.lock(request.key().caller(), movement.accountId());
     }
 
     private Optional<Refusal> checkWallet(Optional<Wallet> wallet) {
         if (wallet.isEmpty()) {
             return Optional.of(new Refusal(
                     Reason.ACCOUNT_UNKNOWN,
-                    "account_id " + movement.accountId() + " is not a wallet of this client; create it first"));
+                    "account_id " + movement.accountId() + " is not a wallet of this caller; create it first"));
         }
         String currency = wallet.get().currency();
         return currency.equals(movement.currency())
@@ -138,13 +138,13 @@ final class Posting {
 
     private BookingResult moveAndStoreResult(Status status, long balance, long moved) {
         if (moved != 0) {
-            wallets.add(order.key().scope(), movement.accountId(), moved);
+            wallets.add(request.key().caller(), movement.accountId(), moved);
         }
         EntryResult answer = new EntryResult(
-                order.op(),
+                request.op(),
                 status,
-                order.key().txId(),
-                order.referencedDebit(),
+                request.key().txId(),
+                request.referencedDebit(),
                 movement.accountId(),
                 movement.amountMinor(),
                 movement.currency(),
@@ -152,7 +152,7 @@ final class Posting {
                 // A debit takes money out (moved < 0), and nothing of it is refunded yet.
                 Math.max(moved, 0),
                 false);
-        entries.writeFirstResult(order.key(), Cause.of(order.op()), answer);
+        entries.writeFirstResult(request.key(), Cause.of(request.op()), answer);
         return new BookingResult.Stored(answer);
     }
 

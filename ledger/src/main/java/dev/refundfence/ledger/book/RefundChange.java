@@ -30,7 +30,7 @@ final class RefundChange {
 
     private ChangeResult change(StoredEntry refund) {
         StoredEntry debit = entries.lock(refund.debitKey());
-        long balance = wallets.lock(refund.key().scope(), refund.movement().accountId())
+        long balance = wallets.lock(refund.key().caller(), refund.movement().accountId())
                 .orElseThrow()
                 .balanceMinor();
         Optional<NotAppliedReason> obstacle = Rules.obstacle(transition, refund, balance);
@@ -44,7 +44,7 @@ final class RefundChange {
         long moved = transition.balanceChange(amount);
         entries.updateTotals(debit, transition.cause, transition.applyTo(debit.totals(), amount));
         if (moved != 0) {
-            wallets.add(refund.key().scope(), refund.movement().accountId(), moved);
+            wallets.add(refund.key().caller(), refund.movement().accountId(), moved);
         }
         // Money that left the wallet again is no longer refunded.
         EntryResult answer = refund.replay().withStatus(transition.to, balance + moved, Math.max(moved, 0));

@@ -26,7 +26,7 @@ public record Refusal(Reason reason, String detail) {
         CURRENCY_INVALID(422, "Currency invalid"),
         /** The amount is out of range. Use one in the range that {@code detail} gives. */
         AMOUNT_INVALID(422, "Amount invalid"),
-        /** The client has no such wallet. Check {@code account_id}, or create the wallet first. */
+        /** The caller has no such wallet. Check {@code account_id}, or create the wallet first. */
         ACCOUNT_UNKNOWN(422, "Account unknown"),
         /** The referenced entry belongs to another wallet. Check {@code account_id} and {@code ref_tx}. */
         ACCOUNT_MISMATCH(422, "Account differs from the debit's"),

@@ -2,7 +2,7 @@ package dev.refundfence.ledger.book;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.ledger.book.Book.ChangeResult.NotAppliedReason;
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.RefundChange.Transition;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
@@ -22,15 +22,15 @@ final class Rules {
 
     private Rules() {}
 
-    static Optional<Refusal> validate(Order order) {
-        if (order.key().txId().equals(order.referencedDebit())) {
+    static Optional<Refusal> validate(EntryRequest request) {
+        if (request.key().txId().equals(request.referencedDebit())) {
             return refuse(
                     Reason.REF_TX_INVALID, "ref_tx is the request's own Idempotency-Key; give the request its own key");
         }
-        return switch (order) {
-            case Order.Debit debit -> validate(debit.movement());
-            case Order.Refund refund -> validate(refund.movement());
-            case Order.Settlement settlement -> Optional.empty();
+        return switch (request) {
+            case EntryRequest.Debit debit -> validate(debit.movement());
+            case EntryRequest.Refund refund -> validate(refund.movement());
+            case EntryRequest.Settlement settlement -> Optional.empty();
         };
     }
 
@@ -144,7 +144,7 @@ final class Rules {
     static Refusal unknownDebit(EntryKey debit) {
         return new Refusal(
                 Reason.REF_TX_UNKNOWN,
-                describeReference(debit) + " is not a known debit of this client; send the debit, then repeat this request");
+                describeReference(debit) + " is not a known debit of this caller; send the debit, then repeat this request");
     }
 
     private static String describeReference(EntryKey debit) {

@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.book;
 
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.StateTable.DebitState;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +20,8 @@ record StoredEntry(
      * Whether the request repeats the one that created this entry. A debit that was cancelled before it arrived (a
      * tombstone) has no hash, and matches any debit.
      */
-    boolean isRepeatedBy(Order order) {
-        return requestHash == null ? order instanceof Order.Debit : requestHash.equals(order.hash());
+    boolean isRepeatedBy(EntryRequest request) {
+        return requestHash == null ? request instanceof EntryRequest.Debit : requestHash.equals(request.hash());
     }
 
     /** The key of the debit that this refund or settlement references. */

@@ -19,7 +19,7 @@ final class WalletRows {
 
     void insert(OpenRequest opening) {
         sql.insertInto(WALLETS)
-                .set(WALLETS.SCOPE, opening.scope())
+                .set(WALLETS.CALLER, opening.caller())
                 .set(WALLETS.ACCOUNT_ID, opening.accountId())
                 .set(WALLETS.CURRENCY, opening.currency())
                 .set(WALLETS.OPENING_MINOR, opening.balanceMinor())
@@ -31,34 +31,34 @@ final class WalletRows {
      * Locks the wallet, which is last in the lock order. Locking a missing wallet cannot deadlock: at READ COMMITTED it locks nothing,
      * and these transactions never insert a wallet.
      */
-    Optional<Wallet> lock(String scope, String accountId) {
-        return sql.selectFrom(WALLETS).where(hasKey(scope, accountId)).forUpdate().fetchOptional(WalletRows::read);
+    Optional<Wallet> lock(String caller, String accountId) {
+        return sql.selectFrom(WALLETS).where(hasKey(caller, accountId)).forUpdate().fetchOptional(WalletRows::read);
     }
 
-    Optional<Wallet> find(String scope, String accountId) {
-        return sql.selectFrom(WALLETS).where(hasKey(scope, accountId)).fetchOptional(WalletRows::read);
+    Optional<Wallet> find(String caller, String accountId) {
+        return sql.selectFrom(WALLETS).where(hasKey(caller, accountId)).fetchOptional(WalletRows::read);
     }
 
     /** Whether the wallet was opened with the currency and balance of {@code opening}. */
     boolean wasOpenedAs(OpenRequest opening) {
         return sql.fetchExists(
                 WALLETS,
-                hasKey(opening.scope(), opening.accountId())
+                hasKey(opening.caller(), opening.accountId())
                         .and(WALLETS.CURRENCY.eq(opening.currency()))
                         .and(WALLETS.OPENING_MINOR.eq(opening.balanceMinor())));
     }
 
     /** Adds to the balance of a locked wallet. As a second guard, a CHECK constraint rejects a negative balance. */
-    void add(String scope, String accountId, long amountMinor) {
+    void add(String caller, String accountId, long amountMinor) {
         int rows = sql.update(WALLETS)
                 .set(WALLETS.BALANCE_MINOR, WALLETS.BALANCE_MINOR.plus(amountMinor))
-                .where(hasKey(scope, accountId))
+                .where(hasKey(caller, accountId))
                 .execute();
-        EntryRows.requireOneRow(rows, "wallet", scope + "/" + accountId);
+        EntryRows.requireOneRow(rows, "wallet", caller + "/" + accountId);
     }
 
-    private static Condition hasKey(String scope, String accountId) {
-        return WALLETS.SCOPE.eq(scope).and(WALLETS.ACCOUNT_ID.eq(accountId));
+    private static Condition hasKey(String caller, String accountId) {
+        return WALLETS.CALLER.eq(caller).and(WALLETS.ACCOUNT_ID.eq(accountId));
     }
 
     private static Wallet read(Record row) {

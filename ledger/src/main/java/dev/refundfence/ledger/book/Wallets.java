@@ -6,7 +6,7 @@ import dev.refundfence.sql.DuplicateKeyException;
 import java.util.Optional;
 import org.jooq.DSLContext;
 
-/** Opens and reads wallets; each client sees only its own. Thread-safe. */
+/** Opens and reads wallets; each caller sees only its own. Thread-safe. */
 public final class Wallets {
 
     private final LedgerTransactions transactions;
@@ -33,9 +33,9 @@ public final class Wallets {
         }
     }
 
-    /** Empty if this scope has no wallet of that name. */
-    public Optional<Wallet> find(String scope, String accountId) {
-        return transactions.read(sql -> new WalletRows(sql).find(scope, accountId));
+    /** Empty if this caller has no wallet of that name. */
+    public Optional<Wallet> find(String caller, String accountId) {
+        return transactions.read(sql -> new WalletRows(sql).find(caller, accountId));
     }
 
     private static OpenResult create(DSLContext sql, OpenRequest opening) {
@@ -45,7 +45,7 @@ public final class Wallets {
 
     private static OpenResult compareWithExisting(WalletRows wallets, OpenRequest opening) {
         // Wallets are never deleted, so the one that caused the duplicate key exists.
-        Wallet existing = wallets.find(opening.scope(), opening.accountId()).orElseThrow();
+        Wallet existing = wallets.find(opening.caller(), opening.accountId()).orElseThrow();
         if (wallets.wasOpenedAs(opening)) {
             return new OpenResult.AlreadyExists(existing);
         }
@@ -61,12 +61,12 @@ public final class Wallets {
     /**
      * A request to open a wallet.
      *
-     * @param scope the client that owns the wallet
-     * @param accountId its name, unique in the scope
+     * @param caller the caller that owns the wallet
+     * @param accountId its name, unique among the caller's wallets
      * @param currency ISO 4217; never changes
      * @param balanceMinor the opening balance in minor units
      */
-    public record OpenRequest(String scope, String accountId, String currency, long balanceMinor) {}
+    public record OpenRequest(String caller, String accountId, String currency, long balanceMinor) {}
 
     /** The result of opening a wallet. */
     public sealed interface OpenResult {

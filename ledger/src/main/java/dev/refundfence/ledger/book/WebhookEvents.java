@@ -42,8 +42,8 @@ public final class WebhookEvents {
     }
 
     /** One caller's events, for the task that delivers its webhooks. */
-    public EventSource forCaller(String scope) {
-        return new ClientEvents(scope);
+    public EventSource forCaller(String caller) {
+        return new CallerEvents(caller);
     }
 
     /** An event's data, with the field names of {@link EntryResult}. The balance is left out, because it would be stale on arrival. */
@@ -61,7 +61,7 @@ public final class WebhookEvents {
         eventType(answer)
                 .ifPresent(type -> sql.insertInto(WEBHOOK_EVENTS)
                         .set(WEBHOOK_EVENTS.ID, UUID.randomUUID().toString())
-                        .set(WEBHOOK_EVENTS.SCOPE, key.scope())
+                        .set(WEBHOOK_EVENTS.CALLER, key.caller())
                         .set(WEBHOOK_EVENTS.TYPE, type)
                         .set(WEBHOOK_EVENTS.DATA, StoredJson.write(data(answer)))
                         .execute());
@@ -82,7 +82,7 @@ public final class WebhookEvents {
         return all;
     }
 
-    private static List<DueEvent> lockDueEvents(DSLContext sql, String scope, int atMost) {
+    private static List<DueEvent> lockDueEvents(DSLContext sql, String caller, int atMost) {
         return sql.select(
                         WEBHOOK_EVENTS.ID,
                         WEBHOOK_EVENTS.TYPE,
@@ -91,7 +91,7 @@ public final class WebhookEvents {
                         WEBHOOK_EVENTS.TRIES,
                         AGE)
                 .from(WEBHOOK_EVENTS)
-                .where(WEBHOOK_EVENTS.SCOPE.eq(scope))
+                .where(WEBHOOK_EVENTS.CALLER.eq(caller))
                 .and(WEBHOOK_EVENTS.NEXT_TRY_AT.le(NOW))
                 .orderBy(WEBHOOK_EVENTS.NEXT_TRY_AT)
                 .limit(atMost)
@@ -144,18 +144,18 @@ public final class WebhookEvents {
     }
 
     /** Takes the oldest events first, and skips rows that another relay has locked. */
-    private final class ClientEvents implements EventSource {
+    private final class CallerEvents implements EventSource {
 
-        private final String scope;
+        private final String caller;
 
-        ClientEvents(String scope) {
-            this.scope = scope;
+        CallerEvents(String caller) {
+            this.caller = caller;
         }
 
         @Override
         public List<DueEvent> takeDue(int atMost, Duration hold) {
             return transactions.write(sql -> {
-                List<DueEvent> due = lockDueEvents(sql, scope, atMost);
+                List<DueEvent> due = lockDueEvents(sql, caller, atMost);
                 if (due.isEmpty()) {
                     return due;
                 }

@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.http;
 
-import static dev.refundfence.http.SignedPaths.CLIENT;
+import static dev.refundfence.http.SignedPaths.CALLER;
 import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
 
 import dev.refundfence.http.ProblemException;
@@ -10,8 +10,8 @@ import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Book.BookingResult;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.Execution;
-import dev.refundfence.ledger.book.Order;
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Status;
 import io.swagger.v3.oas.annotations.Operation;
@@ -36,12 +36,12 @@ import org.springframework.web.bind.annotation.RestController;
 class BookController {
 
     private final Book book;
-    private final Function<Order, Execution> executions;
+    private final Function<EntryRequest, Execution> executions;
 
-    BookController(Book book, ObjectProvider<Function<Order, Execution>> executions) {
+    BookController(Book book, ObjectProvider<Function<EntryRequest, Execution>> executions) {
         this.book = book;
-        // Refunds are pending only if a bean chooses so for their order, as fault injection does.
-        this.executions = executions.getIfAvailable(() -> order -> Execution.AT_ONCE);
+        // Refunds are pending only if a bean chooses so for their request, as fault injection does.
+        this.executions = executions.getIfAvailable(() -> request -> Execution.AT_ONCE);
     }
 
     record DebitBody(String accountId, long amountMinor, String currency) {}
@@ -53,12 +53,12 @@ class BookController {
     @PostMapping("/debits")
     @Operation(operationId = "debit", summary = "Take money out of a wallet, once for each key")
     EntryResult debit(
-            @RequestAttribute(CLIENT) String client,
+            @RequestAttribute(CALLER) String caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) DebitBody body,
             HttpServletResponse response) {
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
-        return book(new Order.Debit(new EntryKey(client, key), movement), response);
+        return book(new EntryRequest.Debit(new EntryKey(caller, key), movement), response);
     }
 
     @PostMapping("/refunds")
@@ -66,32 +66,32 @@ class BookController {
     @ApiResponse(responseCode = "200", description = "Decided")
     @ApiResponse(responseCode = "202", description = "Pending")
     EntryResult refund(
-            @RequestAttribute(CLIENT) String client,
+            @RequestAttribute(CALLER) String caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) RefundBody body,
             HttpServletResponse response) {
         String refTx = StrictJson.requireKeyFormat("ref_tx", body.refTx());
         Movement movement = movement(body.accountId(), body.amountMinor(), body.currency());
-        return book(new Order.Refund(new EntryKey(client, key), refTx, movement), response);
+        return book(new EntryRequest.Refund(new EntryKey(caller, key), refTx, movement), response);
     }
 
     @PostMapping("/settlements")
     @Operation(operationId = "settle", summary = "Make a debit final, so that it cannot be refunded")
     EntryResult settlement(
-            @RequestAttribute(CLIENT) String client,
+            @RequestAttribute(CALLER) String caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
             @RequestBody(required = true) SettlementBody body,
             HttpServletResponse response) {
         String refTx = StrictJson.requireKeyFormat("ref_tx", body.refTx());
-        return book(new Order.Settlement(new EntryKey(client, key), refTx), response);
+        return book(new EntryRequest.Settlement(new EntryKey(caller, key), refTx), response);
     }
 
     private static Movement movement(String accountId, long amountMinor, String currency) {
         return new Movement(StrictJson.requireKeyFormat("account_id", accountId), amountMinor, currency);
     }
 
-    private EntryResult book(Order order, HttpServletResponse response) {
-        return switch (book.book(order, executions.apply(order))) {
+    private EntryResult book(EntryRequest request, HttpServletResponse response) {
+        return switch (book.book(request, executions.apply(request))) {
             case BookingResult.Stored answered -> {
                 EntryResult answer = answered.answer();
                 response.setStatus((answer.status() == Status.PENDING ? HttpStatus.ACCEPTED : HttpStatus.OK).value());
@@ -100,7 +100,7 @@ class BookController {
             case BookingResult.InProgress again ->
                 throw new ProblemException(
                         Reason.REQUEST_IN_PROGRESS,
-                        "another request with Idempotency-Key " + order.key().txId()
+                        "another request with Idempotency-Key " + request.key().txId()
                                 + " is being executed; send the same request again to get its result");
             case BookingResult.Refused refused -> throw refused.refusal().problem();
         };

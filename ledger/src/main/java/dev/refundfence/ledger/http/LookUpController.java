@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.http;
 
-import static dev.refundfence.http.SignedPaths.CLIENT;
+import static dev.refundfence.http.SignedPaths.CALLER;
 
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.http.ProblemException;
@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The look-up endpoints, which a client uses after a lost response instead of sending again. */
+/** The look-up endpoints, which a caller uses after a lost response instead of sending again. */
 @RestController
 @RequestMapping("/ledger/v1")
 class LookUpController {
@@ -34,18 +34,18 @@ class LookUpController {
 
     @GetMapping("/transactions/{tx}")
     @Operation(operationId = "getTransaction", summary = "Look an entry up by its key")
-    EntryResult transaction(@RequestAttribute(CLIENT) String client, @PathVariable String tx) {
-        return book.find(new EntryKey(client, tx)).orElseThrow(() -> notFound("transaction", tx));
+    EntryResult transaction(@RequestAttribute(CALLER) String caller, @PathVariable String tx) {
+        return book.find(new EntryKey(caller, tx)).orElseThrow(() -> notFound("transaction", tx));
     }
 
     @GetMapping("/debits/{tx}/refunds")
     @Operation(operationId = "listRefunds", summary = "List the refunds of a debit, refused ones too")
     Page refunds(
-            @RequestAttribute(CLIENT) String client,
+            @RequestAttribute(CALLER) String caller,
             @PathVariable String tx,
             @RequestParam(defaultValue = DEFAULT_PAGE) String limit,
             @RequestParam(required = false) @Nullable String cursor) {
-        EntryKey debit = new EntryKey(client, tx);
+        EntryKey debit = new EntryKey(caller, tx);
         int size = parseLimit(limit);
         // The extra row shows whether another page follows.
         List<EntryResult> found = book.refundsOf(debit, validateCursor(cursor), size + 1).orElseThrow(() -> notFound("debit", tx));
@@ -72,6 +72,6 @@ class LookUpController {
     }
 
     private static ProblemException notFound(String what, String tx) {
-        return new ProblemException(RequestProblem.NOT_FOUND, "this client has no " + what + " " + tx);
+        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no " + what + " " + tx);
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.ledger.http;
 
-import static dev.refundfence.http.SignedPaths.CLIENT;
+import static dev.refundfence.http.SignedPaths.CALLER;
 
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The wallet endpoints. A client sees only its own wallets. */
+/** The wallet endpoints. A caller sees only its own wallets. */
 @RestController
 @RequestMapping("/ledger/v1/wallets")
 class WalletsController {
@@ -39,9 +39,9 @@ class WalletsController {
     @ApiResponse(responseCode = "200", description = "The wallet already exists")
     @ApiResponse(responseCode = "201", description = "The wallet was created")
     ResponseEntity<Wallet> open(
-            @RequestAttribute(CLIENT) String client, @RequestBody(required = true) OpeningBody body) {
+            @RequestAttribute(CALLER) String caller, @RequestBody(required = true) OpeningBody body) {
         String account = StrictJson.requireKeyFormat("account_id", body.accountId());
-        return switch (wallets.open(new OpenRequest(client, account, body.currency(), body.balanceMinor()))) {
+        return switch (wallets.open(new OpenRequest(caller, account, body.currency(), body.balanceMinor()))) {
             case OpenResult.NewlyOpened made -> Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
             case OpenResult.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
             case OpenResult.Refused refused -> throw refused.refusal().problem();
@@ -50,9 +50,9 @@ class WalletsController {
 
     @GetMapping("/{account}")
     @Operation(operationId = "getWallet", summary = "Look a wallet up")
-    Wallet show(@RequestAttribute(CLIENT) String client, @PathVariable String account) {
-        return wallets.find(client, account)
+    Wallet show(@RequestAttribute(CALLER) String caller, @PathVariable String account) {
+        return wallets.find(caller, account)
                 .orElseThrow(() -> new ProblemException(
-                        RequestProblem.NOT_FOUND, "account_id " + account + " is not a wallet of this client"));
+                        RequestProblem.NOT_FOUND, "account_id " + account + " is not a wallet of this caller"));
     }
 }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Book.Ending;
-import dev.refundfence.ledger.book.Order.Movement;
-import dev.refundfence.ledger.http.Caller;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
+import dev.refundfence.ledger.http.LedgerClient;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ArticleNumbersTest {
 
     private final TestLedger ledger = TestLedger.shared();
-    private final Caller caller = Caller.withWallet(ledger, 1000);
+    private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
 
     private long balance() {
         return caller.get("/ledger/v1/wallets/w").number("balance_minor");
@@ -67,7 +67,7 @@ class ArticleNumbersTest {
     @Test
     void second_of_two_sessions_waits_for_the_first_one_s_commit_and_the_balance_is_900() throws Exception {
         try (Sessions sessions = new Sessions(ledger)) {
-            sessions.hold("SELECT * FROM wallets WHERE scope = '" + caller.scope() + "' FOR UPDATE");
+            sessions.hold("SELECT * FROM wallets WHERE caller = '" + caller.caller() + "' FOR UPDATE");
             CompletableFuture<Reply> first = inBackground(() -> caller.debit("pay-1", 100));
             sessions.awaitSessionsIn("from `wallets`", 1);
             CompletableFuture<Reply> second = inBackground(() -> caller.debit("pay-1", 100));
@@ -94,8 +94,8 @@ class ArticleNumbersTest {
     @Test
     void pending_refund_is_202_until_it_ends_and_then_200() {
         caller.debit("pay-1", 100);
-        EntryKey refund = new EntryKey(caller.scope(), "refund-1");
-        ledger.book().book(new Order.Refund(refund, "pay-1", new Movement("w", 100, "TWD")), Execution.PENDING);
+        EntryKey refund = new EntryKey(caller.caller(), "refund-1");
+        ledger.book().book(new EntryRequest.Refund(refund, "pay-1", new Movement("w", 100, "TWD")), Execution.PENDING);
         Reply pending = caller.refund("refund-1", "pay-1", 100);
         assertThat(pending.status()).isEqualTo(202);
         assertThat(pending.text("status")).isEqualTo("PENDING");
@@ -109,7 +109,7 @@ class ArticleNumbersTest {
     @Test
     void key_that_another_request_holds_too_long_is_in_progress_and_can_be_retried() throws Exception {
         try (Sessions sessions = new Sessions(ledger)) {
-            sessions.holdKey(caller.scope(), "pay-1");
+            sessions.holdKey(caller.caller(), "pay-1");
             Reply reply = caller.debit("pay-1", 100);
             assertThat(reply.status()).isEqualTo(409);
             assertThat(reply.code()).isEqualTo("request_in_progress");

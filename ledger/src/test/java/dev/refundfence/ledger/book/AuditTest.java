@@ -54,45 +54,45 @@ class AuditTest {
     @Test
     void balance_that_was_changed_by_hand_is_found() throws SQLException {
         damage("UPDATE wallets SET balance_minor = balance_minor + 1");
-        assertFound("balance_minor of a wallet: " + shop.scope() + "/wallet says 661, the entries say 660");
+        assertFound("balance_minor of a wallet: " + shop.caller() + "/wallet says 661, the entries say 660");
     }
 
     @Test
     void refunded_sum_that_was_changed_by_hand_is_found() throws SQLException {
         damage("UPDATE wallet_tx SET refunded_minor = 199 WHERE tx_id = 'pay-1'");
-        assertFound("refunded_minor of a debit: " + shop.scope() + "/pay-1 says 199, the entries say 200");
+        assertFound("refunded_minor of a debit: " + shop.caller() + "/pay-1 says 199, the entries say 200");
     }
 
     @Test
     void pending_sum_that_was_changed_by_hand_is_found() throws SQLException {
         damage("UPDATE wallet_tx SET pending_minor = 19 WHERE tx_id = 'pay-5'");
-        assertFound("pending_minor of a debit: " + shop.scope() + "/pay-5 says 19, the entries say 20");
+        assertFound("pending_minor of a debit: " + shop.caller() + "/pay-5 says 19, the entries say 20");
     }
 
     @Test
     void settlement_that_was_taken_off_its_debit_by_hand_is_found() throws SQLException {
         damage("UPDATE wallet_tx SET settled_at = NULL WHERE tx_id = 'pay-4'");
-        assertFound("settlements of a debit: " + shop.scope() + "/pay-4 says 0, the entries say 1");
+        assertFound("settlements of a debit: " + shop.caller() + "/pay-4 says 0, the entries say 1");
     }
 
     @Test
     void debit_that_was_settled_by_hand_is_found() throws SQLException {
         damage("DELETE FROM wallet_tx WHERE tx_id = 'settle-4'");
-        assertFound("settlements of a debit: " + shop.scope() + "/pay-4 says 1, the entries say 0");
+        assertFound("settlements of a debit: " + shop.caller() + "/pay-4 says 1, the entries say 0");
     }
 
     @Test
     void settlement_of_another_wallet_than_its_debit_is_found() throws SQLException {
         shop.open("other", "TWD", 0);
         damage("UPDATE wallet_tx SET account_id = 'other' WHERE tx_id = 'settle-4'");
-        assertFound("ref_tx of an entry: " + shop.scope() + "/settle-4 says pay-4, the entries say no such debit of the"
+        assertFound("ref_tx of an entry: " + shop.caller() + "/settle-4 says pay-4, the entries say no such debit of the"
                 + " same wallet");
     }
 
     @Test
     void refund_whose_debit_is_gone_is_found() throws SQLException {
         damage("DELETE FROM wallet_tx WHERE tx_id = 'pay-3'");
-        assertFound("ref_tx of an entry: " + shop.scope() + "/refund-3 says pay-3, the entries say no such debit of the"
+        assertFound("ref_tx of an entry: " + shop.caller() + "/refund-3 says pay-3, the entries say no such debit of the"
                 + " same wallet");
     }
 
@@ -105,7 +105,7 @@ class AuditTest {
 
     private void damage(String sql) throws SQLException {
         bookSampleEntries();
-        damageAll(sql + (sql.contains("WHERE") ? " AND" : " WHERE") + " scope = '" + shop.scope() + "'");
+        damageAll(sql + (sql.contains("WHERE") ? " AND" : " WHERE") + " caller = '" + shop.caller() + "'");
     }
 
     private static void damageAll(String sql) throws SQLException {
@@ -122,6 +122,6 @@ class AuditTest {
     }
 
     private boolean isMine(Difference difference) {
-        return difference.identity().startsWith(shop.scope() + "/");
+        return difference.identity().startsWith(shop.caller() + "/");
     }
 }

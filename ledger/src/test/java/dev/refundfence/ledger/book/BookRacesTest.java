@@ -62,7 +62,7 @@ class BookRacesTest {
 
     @Test
     void second_request_executes_if_the_first_one_rolls_back() throws Exception {
-        sessions.holdKey(shop.scope(), "pay-1");
+        sessions.holdKey(shop.caller(), "pay-1");
         CompletableFuture<BookingResult> second = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(INSERTING, 1);
         sessions.rollBack();
@@ -73,7 +73,7 @@ class BookRacesTest {
     /** When the holder rolls back, both hold a shared lock and need the exclusive one. InnoDB aborts one, which retries. */
     @Test
     void of_two_requests_waiting_for_a_released_key_one_executes_and_the_other_replays() throws Exception {
-        sessions.holdKey(shop.scope(), "pay-1");
+        sessions.holdKey(shop.caller(), "pay-1");
         List<CompletableFuture<BookingResult>> both = Stream.of(1, 2)
                 .map(i -> inBackground(ledger.book(), shop.debit("pay-1", 300)))
                 .toList();
@@ -145,12 +145,12 @@ class BookRacesTest {
     @Test
     void deadlock_is_tried_again_from_the_start_and_books_once() throws Exception {
         for (int i = 0; i < 20; i++) {
-            sessions.holdKey(shop.scope(), "ballast-" + i);
+            sessions.holdKey(shop.caller(), "ballast-" + i);
         }
         sessions.holdWallet(shop);
         CompletableFuture<BookingResult> debit = inBackground(ledger.book(), shop.debit("pay-1", 300));
         sessions.awaitSessionsIn(LOCKING_WALLET, 1);
-        sessions.holdKey(shop.scope(), "pay-1");
+        sessions.holdKey(shop.caller(), "pay-1");
         sessions.awaitSessionsIn(INSERTING, 1);
         sessions.rollBack();
         assertThat(answer(debit).replayed()).isFalse();
@@ -185,7 +185,7 @@ class BookRacesTest {
     @Test
     void key_that_another_request_holds_too_long_is_in_progress_and_tried_no_longer_than_one_lock_wait()
             throws Exception {
-        sessions.holdKey(shop.scope(), "pay-1");
+        sessions.holdKey(shop.caller(), "pay-1");
         assertThat(ledger.book().book(shop.debit("pay-1", 300))).isInstanceOf(BookingResult.InProgress.class);
         sessions.rollBack();
         assertThat(shop.book(shop.debit("pay-1", 300)).replayed()).isFalse();

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.book;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallets.OpenResult;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
@@ -53,8 +53,8 @@ class BookRulesTest {
                         shop.debit("pay-1", 301),
                         shop.debit("pay-1", 0),
                         shop.refund("pay-1", "pay-0", 300),
-                        new Order.Debit(shop.key("pay-1"), new Movement("other", 300, "TWD")),
-                        new Order.Debit(shop.key("pay-1"), new Movement(Shop.WALLET, 300, "USD")))
+                        new EntryRequest.Debit(shop.key("pay-1"), new Movement("other", 300, "TWD")),
+                        new EntryRequest.Debit(shop.key("pay-1"), new Movement(Shop.WALLET, 300, "USD")))
                 .forEach(other -> assertThat(shop.refusal(other)).isEqualTo(Reason.IDEMPOTENCY_KEY_CONFLICT));
         assertThat(shop.balance()).isEqualTo(700);
         assertThat(ledger.book().find(shop.key("pay-0"))).isEmpty();
@@ -71,7 +71,7 @@ class BookRulesTest {
     }
 
     @Test
-    void same_key_of_another_scope_is_another_entry() {
+    void same_key_of_another_caller_is_another_entry() {
         Shop one = shop(1000);
         Shop two = shop(1000);
         assertThat(one.book(one.debit("pay-1", 100)).replayed()).isFalse();
@@ -148,7 +148,7 @@ class BookRulesTest {
         EntryResult late = shop.book(shop.debit("pay-1", 300));
         assertThat(late)
                 .isEqualTo(new EntryResult(Op.DEBIT, Status.CANCELLED, "pay-1", null, Shop.WALLET, 0, "TWD", 1000, 0, true));
-        assertThat(shop.status(new Order.Debit(shop.key("pay-1"), new Movement("other", 7, "USD"))))
+        assertThat(shop.status(new EntryRequest.Debit(shop.key("pay-1"), new Movement("other", 7, "USD"))))
                 .isEqualTo(Status.CANCELLED);
         assertThat(shop.balance()).isEqualTo(1000);
     }
@@ -190,8 +190,8 @@ class BookRulesTest {
         Shop shop = shop(1000);
         Movement nowhere = new Movement("nowhere", 100, "TWD");
         Movement dollars = new Movement(Shop.WALLET, 100, "USD");
-        assertThat(shop.refusal(new Order.Debit(shop.key("pay-1"), nowhere))).isEqualTo(Reason.ACCOUNT_UNKNOWN);
-        assertThat(shop.refusal(new Order.Debit(shop.key("pay-1"), dollars))).isEqualTo(Reason.CURRENCY_MISMATCH);
+        assertThat(shop.refusal(new EntryRequest.Debit(shop.key("pay-1"), nowhere))).isEqualTo(Reason.ACCOUNT_UNKNOWN);
+        assertThat(shop.refusal(new EntryRequest.Debit(shop.key("pay-1"), dollars))).isEqualTo(Reason.CURRENCY_MISMATCH);
         assertThat(shop.refusal(refund(shop, "pay-1", nowhere))).isEqualTo(Reason.ACCOUNT_UNKNOWN);
         assertThat(shop.refusal(refund(shop, "pay-1", dollars))).isEqualTo(Reason.CURRENCY_MISMATCH);
         assertThat(ledger.book().find(shop.key("pay-1"))).isEmpty();
@@ -222,7 +222,7 @@ class BookRulesTest {
     @Test
     void batch_that_runs_twice_moves_nothing_the_second_time() {
         Shop shop = shop(100_000);
-        List<Order> batch = IntStream.range(0, 40)
+        List<EntryRequest> batch = IntStream.range(0, 40)
                 .mapToObj(i ->
                         i % 3 == 2 ? shop.refund("refund-" + i, "pay-" + (i - 1), 90) : shop.debit("pay-" + i, 100 + i))
                 .toList();
@@ -232,7 +232,7 @@ class BookRulesTest {
                 .containsExactlyElementsOf(first.stream().map(EntryResult::asReplay).toList());
         assertThat(shop.balance()).isEqualTo(balance);
         assertThat(ledger.audit().differences())
-                .noneMatch(found -> found.identity().startsWith(shop.scope() + "/"));
+                .noneMatch(found -> found.identity().startsWith(shop.caller() + "/"));
     }
 
     @Test
@@ -250,7 +250,7 @@ class BookRulesTest {
     }
 
     private OpenResult open(Shop shop, String currency, long balance) {
-        return ledger.wallets().open(new OpenRequest(shop.scope(), Shop.WALLET, currency, balance));
+        return ledger.wallets().open(new OpenRequest(shop.caller(), Shop.WALLET, currency, balance));
     }
 
     private List<String> page(Shop shop, String after, int limit) {
@@ -259,7 +259,7 @@ class BookRulesTest {
                 .toList();
     }
 
-    private static Order refund(Shop shop, String refTx, Movement movement) {
-        return new Order.Refund(shop.key("refund-1"), refTx, movement);
+    private static EntryRequest refund(Shop shop, String refTx, Movement movement) {
+        return new EntryRequest.Refund(shop.key("refund-1"), refTx, movement);
     }
 }

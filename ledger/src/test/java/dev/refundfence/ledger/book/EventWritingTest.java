@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Book.Ending;
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.sql.TransactionResult;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -24,7 +24,7 @@ class EventWritingTest {
     @Test
     void booking_that_is_rolled_back_leaves_no_event() {
         shop.book(shop.debit("pay-1", 500));
-        Order refund = shop.refund("refund-1", "pay-1", 300);
+        EntryRequest refund = shop.refund("refund-1", "pay-1", 300);
         ledger.transactions().run(sql -> TransactionResult.rollBack(Posting.post(sql, refund, Execution.AT_ONCE)));
         assertThat(due()).isZero();
         shop.book(refund);
@@ -34,14 +34,14 @@ class EventWritingTest {
     @Test
     void invalid_refund_leaves_no_event() {
         shop.book(shop.debit("pay-1", 500));
-        shop.refusal(new Order.Refund(shop.key("refund-1"), "pay-1", new Movement(Shop.WALLET, 300, "USD")));
+        shop.refusal(new EntryRequest.Refund(shop.key("refund-1"), "pay-1", new Movement(Shop.WALLET, 300, "USD")));
         assertThat(due()).isZero();
     }
 
     @Test
     void pending_refund_has_an_event_when_it_ends_and_another_when_it_is_returned() {
         shop.book(shop.debit("pay-1", 500));
-        Order refund = shop.refund("refund-1", "pay-1", 300);
+        EntryRequest refund = shop.refund("refund-1", "pay-1", 300);
         ledger.book().book(refund, Execution.PENDING);
         assertThat(due()).isZero();
         ledger.book().finish(refund.key(), Ending.OK);
@@ -51,11 +51,11 @@ class EventWritingTest {
     }
 
     @Test
-    void next_page_of_a_client_is_read_by_its_index() throws SQLException {
+    void next_page_of_a_caller_is_read_by_its_index() throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement();
                 ResultSet plan = statement.executeQuery("EXPLAIN FORMAT=TRADITIONAL SELECT id FROM webhook_events"
-                        + " WHERE scope = 'shop' AND next_try_at <= UTC_TIMESTAMP(6) ORDER BY next_try_at LIMIT 20 FOR UPDATE"
+                        + " WHERE caller = 'shop' AND next_try_at <= UTC_TIMESTAMP(6) ORDER BY next_try_at LIMIT 20 FOR UPDATE"
                         + " SKIP LOCKED")) {
             assertThat(plan.next()).isTrue();
             assertThat(plan.getString("key")).isEqualTo("ix_webhook_events_due");
@@ -64,6 +64,6 @@ class EventWritingTest {
     }
 
     private int due() {
-        return ledger.events().forCaller(shop.scope()).takeDue(10, Duration.ZERO).size();
+        return ledger.events().forCaller(shop.caller()).takeDue(10, Duration.ZERO).size();
     }
 }

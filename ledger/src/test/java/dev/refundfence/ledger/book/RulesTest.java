@@ -2,7 +2,7 @@ package dev.refundfence.ledger.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.StoredEntry.Totals;
 import java.util.Optional;
@@ -55,15 +55,15 @@ class RulesTest {
 
     @Test
     void refund_that_references_its_own_key_is_invalid() {
-        assertThat(reason(new Order.Refund(KEY, KEY.txId(), new Movement("w", 1, "TWD"))))
+        assertThat(reason(new EntryRequest.Refund(KEY, KEY.txId(), new Movement("w", 1, "TWD"))))
                 .contains(Reason.REF_TX_INVALID);
     }
 
     @Test
     void hash_does_not_depend_on_the_key() {
         Movement movement = new Movement("w", 1, "TWD");
-        assertThat(new Order.Debit(KEY, movement).hash())
-                .isEqualTo(new Order.Debit(KEY.withTxId("pay-2"), movement).hash())
+        assertThat(new EntryRequest.Debit(KEY, movement).hash())
+                .isEqualTo(new EntryRequest.Debit(KEY.withTxId("pay-2"), movement).hash())
                 .matches("[0-9a-f]{64}");
     }
 
@@ -74,8 +74,8 @@ class RulesTest {
                 .isNotEqualTo(debit(new Movement("w11", 2, "TWD")).hash());
     }
 
-    private static Order debit(Movement movement) {
-        return new Order.Debit(KEY, movement);
+    private static EntryRequest debit(Movement movement) {
+        return new EntryRequest.Debit(KEY, movement);
     }
 
     private static StoredEntry debit(Status status, long took, long refunded) {
@@ -90,7 +90,7 @@ class RulesTest {
                 new Totals(refunded, 0, false));
     }
 
-    private static Optional<Reason> reason(Order order) {
-        return Rules.validate(order).map(Refusal::reason);
+    private static Optional<Reason> reason(EntryRequest request) {
+        return Rules.validate(request).map(Refusal::reason);
     }
 }

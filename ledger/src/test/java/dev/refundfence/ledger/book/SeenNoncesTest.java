@@ -21,21 +21,21 @@ class SeenNoncesTest {
 
     private final TestLedger ledger = TestLedger.shared();
     private final SeenNonces nonces = new SeenNonces(ledger.transactions());
-    private final String client = TestLedger.freshScope();
+    private final String caller = TestLedger.unconfiguredCaller();
 
     @Test
     void nonce_within_the_horizon_stays_refused_and_an_older_one_is_forgotten() throws SQLException {
         seen("young", 200);
         seen("old", 400);
         assertThat(nonces.prune(HORIZON)).isPositive();
-        assertThat(nonces.tryRecord(client, "/p", "young")).isFalse();
-        assertThat(nonces.tryRecord(client, "/p", "old")).isTrue();
+        assertThat(nonces.tryRecord(caller, "/p", "young")).isFalse();
+        assertThat(nonces.tryRecord(caller, "/p", "old")).isTrue();
     }
 
     @Test
     void more_than_a_page_of_old_ones_goes_in_one_pruning() throws SQLException {
         try (Connection session = ledger.session();
-                PreparedStatement rows = session.prepareStatement("INSERT INTO request_nonces VALUES ('" + client
+                PreparedStatement rows = session.prepareStatement("INSERT INTO request_nonces VALUES ('" + caller
                         + "', '/p', ?, UTC_TIMESTAMP(6) - INTERVAL 400 SECOND)")) {
             for (int i = 0; i < 1_001; i++) {
                 rows.setString(1, "nonce-" + i);
@@ -62,7 +62,7 @@ class SeenNoncesTest {
     private void seen(String nonce, int secondsAgo) throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement()) {
-            statement.execute("INSERT INTO request_nonces VALUES ('" + client + "', '/p', '" + nonce
+            statement.execute("INSERT INTO request_nonces VALUES ('" + caller + "', '/p', '" + nonce
                     + "', UTC_TIMESTAMP(6) - INTERVAL " + secondsAgo + " SECOND)");
             session.commit();
         }

@@ -40,25 +40,25 @@ public final class Sessions implements AutoCloseable {
     }
 
     void holdWallet(Shop shop) throws SQLException {
-        hold("SELECT * FROM wallets WHERE scope = '" + shop.scope() + "' FOR UPDATE");
+        hold("SELECT * FROM wallets WHERE caller = '" + shop.caller() + "' FOR UPDATE");
     }
 
     void holdDebit(Shop shop, String txId) throws SQLException {
-        hold("SELECT * FROM wallet_tx WHERE scope = '" + shop.scope() + "' AND tx_id = '" + txId + "' FOR UPDATE");
+        hold("SELECT * FROM wallet_tx WHERE caller = '" + shop.caller() + "' AND tx_id = '" + txId + "' FOR UPDATE");
     }
 
     /** Acts as a request that has inserted its key and not yet committed. */
-    void holdKey(String scope, String txId) throws SQLException {
-        hold("INSERT INTO wallet_tx (scope, tx_id, op, account_id, amount_minor, currency, request_hash, status)"
-                + " VALUES ('" + scope + "', '" + txId + "', 'DEBIT', 'wallet', 300, 'TWD', 'x', 'PENDING')");
+    void holdKey(String caller, String txId) throws SQLException {
+        hold("INSERT INTO wallet_tx (caller, tx_id, op, account_id, amount_minor, currency, request_hash, status)"
+                + " VALUES ('" + caller + "', '" + txId + "', 'DEBIT', 'wallet', 300, 'TWD', 'x', 'PENDING')");
     }
 
     public void rollBack() throws SQLException {
         holder.rollback();
     }
 
-    static CompletableFuture<BookingResult> inBackground(Book book, Order order) {
-        return inBackground(() -> book.book(order));
+    static CompletableFuture<BookingResult> inBackground(Book book, EntryRequest request) {
+        return inBackground(() -> book.book(request));
     }
 
     static <T> CompletableFuture<T> inBackground(Supplier<T> work) {

@@ -6,42 +6,42 @@ import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Book.BookingResult;
 import dev.refundfence.ledger.book.Book.ChangeResult;
 import dev.refundfence.ledger.book.Book.Ending;
-import dev.refundfence.ledger.book.Order.Movement;
+import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Wallets.OpenResult;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
 
-/** One client of a ledger, with shortcuts for tests. The currency is TWD unless stated. */
-record Shop(TestLedger ledger, String scope) {
+/** One caller of a ledger, with shortcuts for tests. The currency is TWD unless stated. */
+record Shop(TestLedger ledger, String caller) {
 
     static final String WALLET = "wallet";
 
-    /** A new client with one wallet of this balance. */
+    /** A new caller with one wallet of this balance. */
     static Shop with(TestLedger ledger, long balanceMinor) {
-        Shop shop = new Shop(ledger, TestLedger.freshScope());
+        Shop shop = new Shop(ledger, TestLedger.unconfiguredCaller());
         shop.open(WALLET, "TWD", balanceMinor);
         return shop;
     }
 
     void open(String account, String currency, long balanceMinor) {
-        assertThat(ledger.wallets().open(new OpenRequest(scope, account, currency, balanceMinor)))
+        assertThat(ledger.wallets().open(new OpenRequest(caller, account, currency, balanceMinor)))
                 .isInstanceOf(OpenResult.NewlyOpened.class);
     }
 
     EntryKey key(String txId) {
-        return new EntryKey(scope, txId);
+        return new EntryKey(caller, txId);
     }
 
-    Order debit(String txId, long amount) {
-        return new Order.Debit(key(txId), new Movement(WALLET, amount, "TWD"));
+    EntryRequest debit(String txId, long amount) {
+        return new EntryRequest.Debit(key(txId), new Movement(WALLET, amount, "TWD"));
     }
 
-    Order refund(String txId, String refTx, long amount) {
-        return new Order.Refund(key(txId), refTx, new Movement(WALLET, amount, "TWD"));
+    EntryRequest refund(String txId, String refTx, long amount) {
+        return new EntryRequest.Refund(key(txId), refTx, new Movement(WALLET, amount, "TWD"));
     }
 
-    Order settlement(String txId, String refTx) {
-        return new Order.Settlement(key(txId), refTx);
+    EntryRequest settlement(String txId, String refTx) {
+        return new EntryRequest.Settlement(key(txId), refTx);
     }
 
     /** Books a pending refund. */
@@ -61,8 +61,8 @@ record Shop(TestLedger ledger, String scope) {
         return ledger.book().find(key(txId)).orElseThrow();
     }
 
-    EntryResult book(Order order) {
-        return answer(ledger.book().book(order));
+    EntryResult book(EntryRequest request) {
+        return answer(ledger.book().book(request));
     }
 
     static EntryResult answer(BookingResult booked) {
@@ -70,23 +70,23 @@ record Shop(TestLedger ledger, String scope) {
         return ((BookingResult.Stored) booked).answer();
     }
 
-    Status status(Order order) {
-        return book(order).status();
+    Status status(EntryRequest request) {
+        return book(request).status();
     }
 
-    Reason refusal(Order order) {
-        BookingResult booked = ledger.book().book(order);
+    Reason refusal(EntryRequest request) {
+        BookingResult booked = ledger.book().book(request);
         assertThat(booked).isInstanceOf(BookingResult.Refused.class);
         return ((BookingResult.Refused) booked).refusal().reason();
     }
 
-    /** Asserts that the audit finds no difference in this scope. */
+    /** Asserts that the audit finds no difference in this caller's books. */
     void assertConsistent() {
         assertThat(ledger.audit().differences())
-                .noneMatch(found -> found.identity().startsWith(scope + "/"));
+                .noneMatch(found -> found.identity().startsWith(caller + "/"));
     }
 
     long balance() {
-        return ledger.wallets().find(scope, WALLET).orElseThrow().balanceMinor();
+        return ledger.wallets().find(caller, WALLET).orElseThrow().balanceMinor();
     }
 }

@@ -6,7 +6,7 @@ import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Refusal.Reason;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import java.net.http.HttpRequest;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +26,7 @@ class ApiDocumentTest {
     private final JsonNode document = get(ledger, "/v3/api-docs").body();
 
     private static Reply get(TestLedger ledger, String path) {
-        return Caller.send(HttpRequest.newBuilder(ledger.at(path)));
+        return LedgerClient.send(HttpRequest.newBuilder(ledger.at(path)));
     }
 
     private static Stream<String> calls(RequestMappingInfo mapping) {

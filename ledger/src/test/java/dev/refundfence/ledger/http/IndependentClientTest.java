@@ -39,7 +39,7 @@ class IndependentClientTest {
     private static List<String> callWith(Path python) throws Exception {
         TestLedger ledger = TestLedger.shared();
         ProcessBuilder client = new ProcessBuilder(
-                python.toString(), file("sign.py").toString(), ledger.at("").toString(), ledger.freshClient());
+                python.toString(), file("sign.py").toString(), ledger.at("").toString(), ledger.freshCaller());
         client.environment().put("LEDGER_SECRET", TestLedger.SECRET);
         return run(client.redirectErrorStream(true));
     }

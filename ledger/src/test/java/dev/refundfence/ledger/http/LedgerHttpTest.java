@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The ledger's promises as a client sees them. */
+/** The ledger's promises as a caller sees them. */
 @Tag("service")
 class LedgerHttpTest {
 
     private final TestLedger ledger = TestLedger.shared();
-    private final Caller caller = Caller.withWallet(ledger, 1000);
+    private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
 
     @Test
-    void debit_answers_everything_a_client_needs_to_check() {
+    void debit_answers_everything_a_caller_needs_to_check() {
         Reply reply = caller.debit("pay-1", 300);
         assertThat(reply.status()).isEqualTo(200);
         assertThat(reply.type()).isEqualTo("application/json");
@@ -108,7 +108,7 @@ class LedgerHttpTest {
 
     @Test
     void wallet_is_201_when_made_and_200_when_made_again() {
-        Caller other = Caller.fresh(ledger);
+        LedgerClient other = LedgerClient.fresh(ledger);
         String body = "{\"account_id\":\"w\",\"currency\":\"JPY\",\"balance_minor\":5}";
         assertThat(other.post("/ledger/v1/wallets", null, body).status()).isEqualTo(201);
         assertThat(other.post("/ledger/v1/wallets", null, body).status()).isEqualTo(200);
@@ -120,9 +120,9 @@ class LedgerHttpTest {
     }
 
     @Test
-    void nothing_of_another_client_can_be_seen_or_touched() {
+    void nothing_of_another_caller_can_be_seen_or_touched() {
         caller.debit("pay-1", 300);
-        Caller stranger = Caller.fresh(ledger);
+        LedgerClient stranger = LedgerClient.fresh(ledger);
         assertThat(stranger.get("/ledger/v1/wallets/w").status()).isEqualTo(404);
         assertThat(stranger.get("/ledger/v1/transactions/pay-1").status()).isEqualTo(404);
         assertThat(stranger.get("/ledger/v1/debits/pay-1/refunds").status()).isEqualTo(404);
@@ -131,9 +131,9 @@ class LedgerHttpTest {
     }
 
     @Test
-    void answer_is_json_whatever_the_client_accepts_because_a_406_would_hide_a_booking() {
+    void answer_is_json_whatever_the_caller_accepts_because_a_406_would_hide_a_booking() {
         String body = "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\"}";
-        Reply reply = Caller.send(caller.signed("POST", "/ledger/v1/debits", "pay-1", body)
+        Reply reply = LedgerClient.send(caller.signed("POST", "/ledger/v1/debits", "pay-1", body)
                 .header("Accept", "text/html")
                 .setHeader("Content-Type", "application/json;charset=UTF-8"));
         assertThat(reply.status()).isEqualTo(200);
@@ -153,7 +153,7 @@ class LedgerHttpTest {
 
     @Test
     void greatest_amount_is_booked_to_the_last_unit() {
-        Caller rich = Caller.withWallet(ledger, 1_000_000_000_000_000L);
+        LedgerClient rich = LedgerClient.withWallet(ledger, 1_000_000_000_000_000L);
         assertThat(rich.debit("pay-1", 999_999_999_999_999L).number("balance_minor"))
                 .isOne();
         assertThat(rich.refund("refund-1", "pay-1", 999_999_999_999_999L).number("balance_minor"))

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -23,7 +23,7 @@ class RefusedCallsTest {
     private static final String GOOD = "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\"}";
 
     private final TestLedger ledger = TestLedger.shared();
-    private final Caller caller = Caller.withWallet(ledger, 1000);
+    private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
 
     @AfterEach
     void nothing_moved() {
@@ -69,7 +69,7 @@ class RefusedCallsTest {
 
     @Test
     void body_that_is_not_utf_8_is_refused() {
-        Reply reply = Caller.send(caller.signed("POST", DEBITS, "pay-1", GOOD.getBytes(StandardCharsets.UTF_16)));
+        Reply reply = LedgerClient.send(caller.signed("POST", DEBITS, "pay-1", GOOD.getBytes(StandardCharsets.UTF_16)));
         assertThat(reply.code()).isEqualTo("body_invalid");
     }
 
@@ -113,7 +113,7 @@ class RefusedCallsTest {
     void key_is_asked_for_and_has_at_most_128_characters_and_comes_once() {
         assertThat(caller.post(DEBITS, null, GOOD).code()).isEqualTo("idempotency_key_missing");
         assertThat(caller.post(DEBITS, "k".repeat(129), GOOD).code()).isEqualTo("idempotency_key_invalid");
-        Reply twice = Caller.send(caller.signed("POST", DEBITS, "pay-1, pay-2", GOOD)
+        Reply twice = LedgerClient.send(caller.signed("POST", DEBITS, "pay-1, pay-2", GOOD)
                 .setHeader("Idempotency-Key", "pay-1")
                 .header("Idempotency-Key", "pay-2"));
         assertThat(twice.code()).isEqualTo("idempotency_key_invalid");
@@ -133,10 +133,10 @@ class RefusedCallsTest {
     void size_is_checked_before_the_media_type_announced_or_not() {
         byte[] large = new byte[64 * 1024 + 1];
         HttpRequest.Builder announced = unsigned().POST(BodyPublishers.ofByteArray(large));
-        assertThat(Caller.send(announced).code()).isEqualTo("body_too_large");
+        assertThat(LedgerClient.send(announced).code()).isEqualTo("body_too_large");
         HttpRequest.Builder chunked =
                 unsigned().POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(large)));
-        Reply reply = Caller.send(chunked);
+        Reply reply = LedgerClient.send(chunked);
         assertThat(reply.status()).isEqualTo(413);
         assertThat(reply.code()).isEqualTo("body_too_large");
     }
@@ -144,10 +144,10 @@ class RefusedCallsTest {
     @Test
     void media_type_is_checked_before_the_signature_and_that_before_the_key_and_that_before_the_body() {
         HttpRequest.Builder nobody = unsigned().POST(BodyPublishers.ofString("{"));
-        Reply reply = Caller.send(nobody);
+        Reply reply = LedgerClient.send(nobody);
         assertThat(reply.status()).isEqualTo(415);
         assertThat(reply.code()).isEqualTo("media_type_unsupported");
-        assertThat(Caller.send(nobody.header("Content-Type", "application/json"))
+        assertThat(LedgerClient.send(nobody.header("Content-Type", "application/json"))
                         .code())
                 .isEqualTo("signature_missing");
         assertThat(caller.post(DEBITS, null, "{").code()).isEqualTo("idempotency_key_missing");
@@ -157,7 +157,7 @@ class RefusedCallsTest {
     @ParameterizedTest
     @ValueSource(strings = {"application/x-www-form-urlencoded", "multipart/form-data;boundary=x", "text/plain", "*/*"})
     void other_media_type_is_refused(String type) {
-        Reply reply = Caller.send(caller.signed("POST", DEBITS, "pay-1", GOOD).setHeader("Content-Type", type));
+        Reply reply = LedgerClient.send(caller.signed("POST", DEBITS, "pay-1", GOOD).setHeader("Content-Type", type));
         assertThat(reply.code()).isEqualTo("media_type_unsupported");
     }
 

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ class SignedCallsTest {
     private static final String BODY = "{\"account_id\":\"w\",\"amount_minor\":300,\"currency\":\"TWD\"}";
 
     private final TestLedger ledger = TestLedger.shared();
-    private final Caller caller = Caller.withWallet(ledger, 1000);
+    private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
 
     private long balance() {
         return caller.get("/ledger/v1/wallets/w").number("balance_minor");
@@ -30,7 +30,7 @@ class SignedCallsTest {
     }
 
     private static void refused(HttpRequest.Builder request, String code) {
-        Reply reply = Caller.send(request);
+        Reply reply = LedgerClient.send(request);
         assertThat(reply.status()).isEqualTo(401);
         assertThat(reply.type()).isEqualTo("application/problem+json");
         assertThat(reply.code()).isEqualTo(code);
@@ -64,12 +64,12 @@ class SignedCallsTest {
 
     @Test
     void signature_of_one_caller_does_not_open_another_ones_books() {
-        Caller other = Caller.fresh(ledger);
+        LedgerClient other = LedgerClient.fresh(ledger);
         HttpRequest.Builder disguised = other.signed("GET", "/ledger/v1/wallets/w", null, "");
-        assertThat(Caller.send(disguised).status()).isEqualTo(404);
+        assertThat(LedgerClient.send(disguised).status()).isEqualTo(404);
         String input = other.signature("GET", "/ledger/v1/wallets/w", null, new byte[0])
                 .get("Signature-Input")
-                .replace(other.scope(), caller.scope());
+                .replace(other.caller(), caller.caller());
         refused(
                 other.signed("GET", "/ledger/v1/wallets/w", null, "").setHeader("Signature-Input", input),
                 "signature_invalid");
@@ -78,10 +78,10 @@ class SignedCallsTest {
     @Test
     void same_signature_again_is_refused_on_its_path_though_the_books_would_repeat_their_answer() {
         HttpRequest.Builder debit = debit();
-        assertThat(Caller.send(debit).status()).isEqualTo(200);
+        assertThat(LedgerClient.send(debit).status()).isEqualTo(200);
         refused(debit, "replayed_request");
         assertThat(balance()).isEqualTo(700);
-        Reply signedAgain = Caller.send(debit());
+        Reply signedAgain = LedgerClient.send(debit());
         assertThat(signedAgain.status()).isEqualTo(200);
         assertThat(signedAgain.body().path("replayed").asBoolean()).isTrue();
     }
@@ -89,7 +89,7 @@ class SignedCallsTest {
     @Test
     void nonce_of_an_invalid_request_is_used_up_too() {
         HttpRequest.Builder wrong = caller.signed("POST", DEBITS, "pay-1", "{");
-        assertThat(Caller.send(wrong).code()).isEqualTo("body_invalid");
+        assertThat(LedgerClient.send(wrong).code()).isEqualTo("body_invalid");
         refused(wrong, "replayed_request");
     }
 
@@ -103,7 +103,7 @@ class SignedCallsTest {
     void body_of_a_look_up_counts_too() {
         byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
         HttpRequest.Builder signed = caller.signed("GET", "/ledger/v1/wallets/w", null, body);
-        assertThat(Caller.send(signed).status()).isEqualTo(200);
+        assertThat(LedgerClient.send(signed).status()).isEqualTo(200);
         refused(
                 caller.signed("GET", "/ledger/v1/wallets/w", null, "").method("GET", BodyPublishers.ofByteArray(body)),
                 "signature_invalid");

@@ -2,8 +2,8 @@ package dev.refundfence.ledger.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.ledger.http.Caller;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import dev.refundfence.services.ChildProcess;
 import dev.refundfence.services.DatabaseOptions;
 import dev.refundfence.services.DatabaseServer;
@@ -30,8 +30,8 @@ class KilledTest {
 
     private static final int CALLERS = 16;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    // One for each kill: every round uses the same keys for other orders.
-    private static final String[] CLIENTS = IntStream.range(0, Integer.getInteger("load.kills", 20))
+    // One for each kill: every round uses the same keys for other requests.
+    private static final String[] CALLER_NAMES = IntStream.range(0, Integer.getInteger("load.kills", 20))
             .mapToObj(round -> "shop-" + round)
             .toArray(String[]::new);
 
@@ -46,7 +46,7 @@ class KilledTest {
     static void start() {
         database = DatabaseServer.start(Progress.to(System.out), DatabaseOptions.durable(folder.resolve("database")));
         program = new LedgerProgram(database.createSchema("ledger"), folder);
-        ledger = program.serve(CLIENTS);
+        ledger = program.serve(CALLER_NAMES);
     }
 
     @AfterAll
@@ -57,9 +57,9 @@ class KilledTest {
 
     @Test
     void ledger_and_database_killed_again_and_again_lose_nothing() throws Exception {
-        for (int round = 0; round < CLIENTS.length; round++) {
+        for (int round = 0; round < CALLER_NAMES.length; round++) {
             survives(
-                    CLIENTS[round],
+                    CALLER_NAMES[round],
                     Integer.getInteger("load.keys", 2_000),
                     round % 2 == 0 ? KilledTest::killLedger : KilledTest::killDatabase);
         }
@@ -71,7 +71,7 @@ class KilledTest {
 
     private static void killLedger() {
         ledger.kill();
-        ledger = program.serve(CLIENTS);
+        ledger = program.serve(CALLER_NAMES);
     }
 
     private static void killDatabase() throws Exception {
@@ -79,8 +79,8 @@ class KilledTest {
         database.restart();
     }
 
-    private static void survives(String client, int keys, Kill kill) throws Exception {
-        Caller caller = new Caller(program, client);
+    private static void survives(String callerName, int keys, Kill kill) throws Exception {
+        LedgerClient caller = new LedgerClient(program, callerName);
         awaitAnswer(caller);
         Workload workload = Workload.of(5, keys);
         workload.wallets().forEach(wallet -> caller.open(wallet, Workload.OPENING));
@@ -122,7 +122,7 @@ class KilledTest {
         System.out.println("afterwards " + after);
     }
 
-    private static void awaitAnswer(Caller caller) {
+    private static void awaitAnswer(LedgerClient caller) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!answers(caller)) {
             assertThat(System.nanoTime()).as("the ledger answers again").isLessThan(deadline);
@@ -130,7 +130,7 @@ class KilledTest {
         }
     }
 
-    private static boolean answers(Caller caller) {
+    private static boolean answers(LedgerClient caller) {
         try {
             Reply reply = caller.get("/ledger/v1/wallets/w-0");
             return reply.status() == 200 || reply.code().equals("not_found");

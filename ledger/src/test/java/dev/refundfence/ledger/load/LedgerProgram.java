@@ -29,11 +29,11 @@ final class LedgerProgram implements Addressed {
         this.folder = folder;
     }
 
-    /** Serves these clients; it is not ready yet when this returns. */
-    ChildProcess serve(String... clients) {
+    /** Serves these callers; it is not ready yet when this returns. */
+    ChildProcess serve(String... callers) {
         List<String> arguments = new ArrayList<>(List.of("--server.port=" + port, "--management.server.port=-1"));
-        for (String client : clients) {
-            arguments.add("--ledger.clients." + client + ".secrets=" + TestLedger.SECRET);
+        for (String caller : callers) {
+            arguments.add("--ledger.callers." + caller + ".secrets=" + TestLedger.SECRET);
         }
         return start("serve", arguments);
     }

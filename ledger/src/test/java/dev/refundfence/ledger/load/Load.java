@@ -1,7 +1,7 @@
 package dev.refundfence.ledger.load;
 
-import dev.refundfence.ledger.http.Caller;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Sends many requests of one client in the given order, with bounded concurrency. Any unexpected response fails the test. */
+/** Sends many requests of one caller in the given order, with bounded concurrency. Any unexpected response fails the test. */
 final class Load {
 
     // These requests are retried at once.
@@ -26,14 +26,14 @@ final class Load {
     // Not stored, so the same key may get another result later.
     private static final String DEBIT_NOT_THERE = "ref_tx_unknown";
 
-    private final Caller caller;
+    private final LedgerClient caller;
     private final Queue<Request> waiting;
     private final boolean endsWhenBroken;
     private final Responses responses = new Responses();
     private final CountDownLatch halfAnswered;
     private volatile boolean broken;
 
-    private Load(Caller caller, List<Request> requests, boolean endsWhenBroken) {
+    private Load(LedgerClient caller, List<Request> requests, boolean endsWhenBroken) {
         this.caller = caller;
         this.waiting = new ConcurrentLinkedQueue<>(requests);
         this.endsWhenBroken = endsWhenBroken;
@@ -41,12 +41,12 @@ final class Load {
     }
 
     /** Every request has to be answered; a connection that breaks fails. */
-    static Load of(Caller caller, List<Request> requests) {
+    static Load of(LedgerClient caller, List<Request> requests) {
         return new Load(caller, requests, false);
     }
 
     /** Stops when the ledger or its database fails; requests in flight stay unanswered. */
-    static Load untilBroken(Caller caller, List<Request> requests) {
+    static Load untilBroken(LedgerClient caller, List<Request> requests) {
         return new Load(caller, requests, true);
     }
 

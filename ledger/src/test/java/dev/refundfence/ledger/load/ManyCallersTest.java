@@ -3,7 +3,7 @@ package dev.refundfence.ledger.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.services.DatabaseServer;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -68,7 +68,7 @@ class ManyCallersTest {
 
     @Test
     void request_without_a_free_connection_gets_busy_and_books_nothing() throws SQLException {
-        Caller caller = Caller.withWallet(ledger, 100);
+        LedgerClient caller = LedgerClient.withWallet(ledger, 100);
         DataSource pool = ledger.beans(DataSource.class).iterator().next();
         List<Connection> held = new ArrayList<>();
         try {
@@ -85,7 +85,7 @@ class ManyCallersTest {
     }
 
     private static void payTwice(int payments) {
-        Caller caller = Caller.withWallet(ledger, 10L * payments);
+        LedgerClient caller = LedgerClient.withWallet(ledger, 10L * payments);
         List<Request> batch = IntStream.range(0, payments)
                 .mapToObj(i -> Request.debit("pay-" + i, "w", 1 + i % 7))
                 .toList();
@@ -104,7 +104,7 @@ class ManyCallersTest {
 
     private static void mixed(int wallets, int keys) {
         Workload workload = Workload.of(wallets, keys);
-        Caller caller = Caller.fresh(ledger);
+        LedgerClient caller = LedgerClient.fresh(ledger);
         workload.wallets().forEach(wallet -> caller.open(wallet, Workload.OPENING));
         AtomicBoolean done = new AtomicBoolean();
         CompletableFuture<Integer> audits =

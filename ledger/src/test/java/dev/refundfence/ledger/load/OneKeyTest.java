@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Sessions;
-import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.services.DatabaseServer;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +40,7 @@ class OneKeyTest {
         ledger.close();
     }
 
-    private final Caller caller = Caller.withWallet(ledger, 1000);
+    private final LedgerClient caller = LedgerClient.withWallet(ledger, 1000);
     private Sessions sessions;
 
     @BeforeEach
@@ -56,7 +56,7 @@ class OneKeyTest {
     @Test
     void fifty_requests_with_one_key_are_one_execution_and_forty_nine_replays() throws Exception {
         Request request = Request.debit("pay-1", "w", 300);
-        sessions.hold("SELECT * FROM wallets WHERE scope = '" + caller.scope() + "' FOR UPDATE");
+        sessions.hold("SELECT * FROM wallets WHERE caller = '" + caller.caller() + "' FOR UPDATE");
         CompletableFuture<Responses> running = inBackground(Collections.nCopies(CALLERS, request));
         sessions.awaitSessionsIn("insert into `wallet_tx`", CALLERS - 1);
         sessions.rollBack();
@@ -92,7 +92,7 @@ class OneKeyTest {
         List<Request> refunds = IntStream.range(0, CALLERS)
                 .mapToObj(i -> Request.refund("refund-" + i, "pay-1", "w", amount))
                 .toList();
-        sessions.hold("SELECT * FROM wallet_tx WHERE scope = '" + caller.scope() + "' FOR UPDATE");
+        sessions.hold("SELECT * FROM wallet_tx WHERE caller = '" + caller.caller() + "' FOR UPDATE");
         CompletableFuture<Responses> running = inBackground(refunds);
         sessions.awaitSessionsIn("for update", CALLERS);
         sessions.rollBack();

@@ -2,7 +2,7 @@ package dev.refundfence.ledger.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

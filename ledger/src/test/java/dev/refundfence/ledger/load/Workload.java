@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A seeded mix of debits, refunds (too many, too large, too early) and settlements for one client. Each is sent twice, roughly in order.
+ * A seeded mix of debits, refunds (too many, too large, too early) and settlements for one caller. Each is sent twice, roughly in order.
  * {@code -Dload.seed=N} repeats the mix, but not the interleaving of threads.
  */
 record Workload(long seed, List<String> wallets, List<Request> requests) {

@@ -8,8 +8,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads one client's event rows and shifts their times. */
-record EventRows(TestLedger ledger, String scope) {
+/** Reads one caller's event rows and shifts their times. */
+record EventRows(TestLedger ledger, String caller) {
 
     /** Makes postponed events due now. */
     void makeDue() throws SQLException {
@@ -28,7 +28,7 @@ record EventRows(TestLedger ledger, String scope) {
                 ResultSet rows = statement.executeQuery(
                         "SELECT CASE WHEN delivered_at IS NOT NULL THEN 'delivered' WHEN next_try_at IS NULL THEN 'dead'"
                                 + " WHEN next_try_at > UTC_TIMESTAMP(6) THEN 'put off' ELSE 'due' END, tries,"
-                                + " COALESCE(last_error, '-') FROM webhook_events WHERE scope = '" + scope + "'")) {
+                                + " COALESCE(last_error, '-') FROM webhook_events WHERE caller = '" + caller + "'")) {
             while (rows.next()) {
                 states.add(rows.getString(1) + " " + rows.getInt(2) + " " + rows.getString(3));
             }
@@ -39,7 +39,7 @@ record EventRows(TestLedger ledger, String scope) {
     private void change(String setting) throws SQLException {
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement()) {
-            statement.execute("UPDATE webhook_events SET " + setting + " AND scope = '" + scope + "'");
+            statement.execute("UPDATE webhook_events SET " + setting + " AND caller = '" + caller + "'");
             session.commit();
         }
     }

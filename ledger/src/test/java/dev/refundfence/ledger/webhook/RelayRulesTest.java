@@ -8,7 +8,7 @@ import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.WebhookSender;
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.ledger.http.LedgerClient;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,14 +33,14 @@ class RelayRulesTest {
 
     private final TestLedger ledger = TestLedger.shared();
     private final WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.TIMEOUT);
-    private Caller caller;
+    private LedgerClient caller;
     private EventRows rows;
     private Receiver receiver;
 
     @BeforeEach
     void open() throws IOException {
-        caller = Caller.withWallet(ledger, 10_000);
-        rows = new EventRows(ledger, caller.scope());
+        caller = LedgerClient.withWallet(ledger, 10_000);
+        rows = new EventRows(ledger, caller.caller());
         receiver = Receiver.open();
         caller.debit("pay-1", 1000);
     }
@@ -51,7 +51,7 @@ class RelayRulesTest {
     }
 
     private Relay relay(WebhookSender by) {
-        return new Relay(caller.scope(), receiver.webhook(), ledger.events().forCaller(caller.scope()), by);
+        return new Relay(caller.caller(), receiver.webhook(), ledger.events().forCaller(caller.caller()), by);
     }
 
     private void round() {
@@ -197,7 +197,7 @@ class RelayRulesTest {
         refunds(2);
         try (Connection other = ledger.session();
                 Statement statement = other.createStatement()) {
-            statement.execute("SELECT * FROM webhook_events WHERE scope = '" + caller.scope()
+            statement.execute("SELECT * FROM webhook_events WHERE caller = '" + caller.caller()
                     + "' ORDER BY next_try_at LIMIT 1 FOR UPDATE");
             round();
             assertThat(receiver.arrivals).hasSize(1);
@@ -230,11 +230,11 @@ class RelayRulesTest {
         DueEvent late = take().getFirst();
         rows.makeDue();
         DueEvent second = take().getFirst();
-        ledger.events().forCaller(caller.scope()).retryLater(late, "late", Duration.ZERO);
-        ledger.events().forCaller(caller.scope()).markDead(late, "late");
+        ledger.events().forCaller(caller.caller()).retryLater(late, "late", Duration.ZERO);
+        ledger.events().forCaller(caller.caller()).markDead(late, "late");
         assertThat(rows.states()).containsExactly("put off 2 -");
-        ledger.events().forCaller(caller.scope()).markDelivered(late);
-        ledger.events().forCaller(caller.scope()).retryLater(second, "late", Duration.ZERO);
+        ledger.events().forCaller(caller.caller()).markDelivered(late);
+        ledger.events().forCaller(caller.caller()).retryLater(second, "late", Duration.ZERO);
         assertThat(rows.states()).containsExactly("delivered 2 -");
     }
 
@@ -250,12 +250,12 @@ class RelayRulesTest {
     }
 
     @Test
-    void events_of_another_client_are_left_to_its_own_relay() throws SQLException {
-        Caller other = Caller.withWallet(ledger, 1000);
+    void events_of_another_caller_are_left_to_its_own_relay() throws SQLException {
+        LedgerClient other = LedgerClient.withWallet(ledger, 1000);
         other.refund("refund-1", "pay-1", 300);
         round();
         assertThat(receiver.arrivals).isEmpty();
-        assertThat(new EventRows(ledger, other.scope()).states()).containsExactly("due 0 -");
+        assertThat(new EventRows(ledger, other.caller()).states()).containsExactly("due 0 -");
     }
 
     @Test
@@ -269,7 +269,7 @@ class RelayRulesTest {
     }
 
     private List<DueEvent> take() {
-        return ledger.events().forCaller(caller.scope()).takeDue(1, Relay.HOLD);
+        return ledger.events().forCaller(caller.caller()).takeDue(1, Relay.HOLD);
     }
 
     private static CompletableFuture<Boolean> inBackground(Relay relay) {

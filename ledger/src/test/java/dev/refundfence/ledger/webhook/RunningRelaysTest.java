@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.services.DatabaseServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,12 +34,12 @@ class RunningRelaysTest {
 
     @Test
     @Timeout(180)
-    void client_with_a_webhook_receives_only_its_refunds_and_the_secret_is_not_logged() throws Exception {
+    void caller_with_a_webhook_receives_only_its_refunds_and_the_secret_is_not_logged() throws Exception {
         try (Receiver receiver = Receiver.open()) {
             receiver.behaviour = Receiver.status(500);
             try (TestLedger ledger = ledger(receiver)) {
-                Caller shop = withDebit(new Caller(ledger, "shop"));
-                withDebit(new Caller(ledger, "other")).refund("refund-1", "pay-1", 100);
+                LedgerClient shop = withDebit(new LedgerClient(ledger, "shop"));
+                withDebit(new LedgerClient(ledger, "other")).refund("refund-1", "pay-1", 100);
                 shop.refund("refund-1", "pay-1", 200);
                 receiver.awaitArrivals(1);
                 assertThat(receiver.arrivals.getFirst().body()).contains("\"refunded_minor\":200");
@@ -64,16 +64,16 @@ class RunningRelaysTest {
         LoggingSystem.get(getClass().getClassLoader()).cleanUp();
         return TestLedger.start(
                 DatabaseServer.shared().freshSchema(),
-                "--ledger.clients.other.secrets=" + TestLedger.SECRET,
-                "--ledger.clients.shop.secrets=" + TestLedger.SECRET,
-                "--ledger.clients.shop.webhook.url=" + receiver.address(),
-                "--ledger.clients.shop.webhook.secret=" + Receiver.SECRET,
+                "--ledger.callers.other.secrets=" + TestLedger.SECRET,
+                "--ledger.callers.shop.secrets=" + TestLedger.SECRET,
+                "--ledger.callers.shop.webhook.url=" + receiver.address(),
+                "--ledger.callers.shop.webhook.secret=" + Receiver.SECRET,
                 "--logging.level.root=debug",
                 "--logging.threshold.console=off",
                 "--logging.file.name=" + folder.resolve("ledger.log"));
     }
 
-    private static Caller withDebit(Caller caller) {
+    private static LedgerClient withDebit(LedgerClient caller) {
         caller.post("/ledger/v1/wallets", null, "{\"account_id\":\"w\",\"currency\":\"TWD\",\"balance_minor\":1000}");
         caller.debit("pay-1", 500);
         return caller;

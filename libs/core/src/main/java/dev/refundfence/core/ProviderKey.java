@@ -9,7 +9,7 @@ import java.util.UUID;
  * that changing the algorithm cannot affect a refund in progress. Every send of a refund carries the same key, unless the provider would
  * only repeat its refusal under that key: see {@link #next}.
  *
- * @param value lower-case base32 of SHA-256 over scope, NUL and operation key, cut to the contract's length; or a UUID made of
+ * @param value lower-case base32 of SHA-256 over the caller's name, NUL and operation key, cut to the contract's length; or a UUID made of
  *     the same
  */
 public record ProviderKey(String value) {
@@ -77,7 +77,7 @@ public record ProviderKey(String value) {
     }
 
     private static byte[] digest(RefundKey key) {
-        String name = key.scope().value() + '\0' + key.operationKey().value();
+        String name = key.caller().value() + '\0' + key.operationKey().value();
         return Sha256.digest(name.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -1,10 +1,10 @@
 package dev.refundfence.core;
 
-/** The permanent, unique identity of a refund: the caller's scope and its operation key. */
-public record RefundKey(Scope scope, OperationKey operationKey) {
+/** The permanent, unique identity of a refund: the caller's name and its operation key. */
+public record RefundKey(Caller caller, OperationKey operationKey) {
 
     @Override
     public String toString() {
-        return scope + "/" + operationKey;
+        return caller + "/" + operationKey;
     }
 }

@@ -50,9 +50,9 @@ public final class SignatureVerifier {
         this.window = window;
     }
 
-    private static List<SigningSecret> checked(String scope, List<SigningSecret> given) {
+    private static List<SigningSecret> checked(String caller, List<SigningSecret> given) {
         if (given.isEmpty() || given.size() > MAX_SECRETS) {
-            throw new IllegalArgumentException("the client " + scope + " must have one secret, or two while it changes"
+            throw new IllegalArgumentException("the caller " + caller + " must have one secret, or two while it changes"
                     + " from one to the other; it has " + given.size());
         }
         return List.copyOf(given);

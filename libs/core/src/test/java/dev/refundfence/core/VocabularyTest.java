@@ -38,16 +38,16 @@ class VocabularyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "Shop", "shop_1", "shop.1", "shop/1", "shop\n"})
-    void a_scope_of_other_characters_is_refused(String text) {
-        assertThatThrownBy(() -> new Scope(text))
+    void a_caller_of_other_characters_is_refused(String text) {
+        assertThatThrownBy(() -> new Caller(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("scope must match");
+                .hasMessageContaining("caller must match");
     }
 
     @Test
-    void a_scope_has_at_most_64_characters() {
-        assertThat(new Scope("s".repeat(64)).value()).hasSize(64);
-        assertThat(Scope.isValid("s".repeat(65))).isFalse();
+    void a_caller_has_at_most_64_characters() {
+        assertThat(new Caller("s".repeat(64)).value()).hasSize(64);
+        assertThat(Caller.isValid("s".repeat(65))).isFalse();
     }
 
     @ParameterizedTest

@@ -43,7 +43,7 @@ class SignatureTest {
     }
 
     @Test
-    void signed_request_is_verified_with_its_client_and_nonce() {
+    void signed_request_is_verified_with_its_caller_and_nonce() {
         assertThat(verifier.verify(order, signed, BODY, NOW)).isEqualTo(new Verified("shop", NONCE));
     }
 

@@ -10,11 +10,11 @@ public interface Nonces {
     int LONGEST_PATH = 512;
 
     /** Records the nonce; false if this caller already used it on this path. An exception fails the request. */
-    boolean tryRecord(String client, String path, String nonce);
+    boolean tryRecord(String caller, String path, String nonce);
 
     /** Like {@link #tryRecord} for a read-only request, whose nonce a service may store more cheaply. */
-    default boolean tryRecordForRead(String client, String path, String nonce) {
-        return tryRecord(client, path, nonce);
+    default boolean tryRecordForRead(String caller, String path, String nonce) {
+        return tryRecord(caller, path, nonce);
     }
 
     /**

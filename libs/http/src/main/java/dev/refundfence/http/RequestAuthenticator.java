@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * later, only for requests that pass.
  */
 public record RequestAuthenticator(
-            SignatureVerifier verifier, Nonces nonces, ClientLimits limits, Clock clock, BearerKeyResolver keys) {
+            SignatureVerifier verifier, Nonces nonces, CallerRequestLimits limits, Clock clock, BearerKeyResolver keys) {
 
     /** Identifies a caller by a bearer key, which it sends instead of a signature. */
     public interface BearerKeyResolver {
@@ -25,11 +25,11 @@ public record RequestAuthenticator(
 
         /** The caller's name; null if the request has no key. Throws a {@link ProblemException} for a refused key. */
         @Nullable
-        String clientOf(HttpServletRequest request);
+        String callerOf(HttpServletRequest request);
     }
 
     /** The authenticated caller. {@code nonce} is not recorded yet, and is null if the request has a bearer key. */
-    record Sender(String client, @Nullable RequestNonce nonce) {}
+    record Sender(String caller, @Nullable RequestNonce nonce) {}
 
     /** Throws a {@link ProblemException} if it refuses. {@code body} is the raw body, empty if there is none, and null for a {@link CsvBody}. */
     Sender authenticate(HttpServletRequest request, byte @Nullable [] body) {
@@ -37,10 +37,10 @@ public record RequestAuthenticator(
         if (path.length() > Nonces.LONGEST_PATH) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "the path is too long");
         }
-        String client = keys.clientOf(request);
-        if (client != null) {
-            limits.admit(client, request);
-            return new Sender(client, null);
+        String caller = keys.callerOf(request);
+        if (caller != null) {
+            limits.admit(caller, request);
+            return new Sender(caller, null);
         }
         Headers headers = new Headers(header(request, "Signature-Input"), header(request, "Signature"));
         return switch (verifier.verify(signable(request), headers, body, clock.instant())) {

@@ -21,18 +21,18 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Authenticates every request under one path before its controller runs. A controller takes the caller's name as
- * {@code @RequestAttribute(CLIENT)}, the key as {@code @RequestHeader(KEY)}, and the body as Swagger's
+ * {@code @RequestAttribute(CALLER)}, the key as {@code @RequestHeader(KEY)}, and the body as Swagger's
  * {@link RequestBody}: Spring's own annotation would parse it leniently, and could not read the bytes again. A body of
  * the type {@link CsvBody} is left for the controller to read.
  *
- * <p>The order of checks is visible to clients: path and method, size, media type, signature, the client's limits,
+ * <p>The order of checks is visible to callers: path and method, size, media type, signature, the caller's limits,
  * replay, query, key, body. Cheap and permanent failures come first. A refusal is a {@link ProblemException}.
  * Thread-safe.
  */
 public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, HandlerMethodArgumentResolver {
 
     /** The request attribute with the authenticated caller's name. */
-    public static final String CLIENT = "refundfence.client";
+    public static final String CALLER = "refundfence.caller";
 
     /** The header with the caller's key for one operation, which is the same in every retry. */
     public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
@@ -84,7 +84,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
         }
         RequestAuthenticator.Sender sender = authenticator.authenticate(request, body);
         RequestNonce nonce = sender.nonce();
-        request.setAttribute(CLIENT, sender.client());
+        request.setAttribute(CALLER, sender.caller());
         try {
             StrictQuery.check(request);
             if (parameters.stream().anyMatch(parameter -> parameter.hasParameterAnnotation(RequestHeader.class))) {

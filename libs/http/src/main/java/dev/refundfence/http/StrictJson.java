@@ -137,7 +137,7 @@ public final class StrictJson {
     }
 
     private static String firstLine(JacksonException error) {
-        // Drops the parser's position, which does not help the client.
+        // Drops the parser's position, which does not help the caller.
         return error.getOriginalMessage()
                 .lines()
                 .findFirst()

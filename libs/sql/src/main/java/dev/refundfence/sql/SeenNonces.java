@@ -8,7 +8,7 @@ import org.jooq.DSLContext;
 public final class SeenNonces {
 
     private static final String INSERT =
-            "INSERT INTO request_nonces (client, path, nonce, seen_at) VALUES (?, ?, ?, UTC_TIMESTAMP(6))";
+            "INSERT INTO request_nonces (caller, path, nonce, seen_at) VALUES (?, ?, ?, UTC_TIMESTAMP(6))";
     private static final String DELETE_OLDEST =
             "DELETE FROM request_nonces WHERE seen_at < UTC_TIMESTAMP(6) - INTERVAL ? SECOND ORDER BY seen_at LIMIT ?";
 
@@ -22,15 +22,15 @@ public final class SeenNonces {
     }
 
     /**
-     * Records the nonce; false if this client already used it on this path. It stays used even if the request then fails, because a
-     * client signs each retry anew. If this throws, the request must not be executed.
+     * Records the nonce; false if this caller already used it on this path. It stays used even if the request then fails, because a
+     * caller signs each retry anew. If this throws, the request must not be executed.
      *
      * @throws DatabaseFailedException if the nonce was not recorded
      * @throws CommitUnknownException if it may have been recorded
      */
-    public boolean tryRecord(String client, String path, String nonce) {
+    public boolean tryRecord(String caller, String path, String nonce) {
         try {
-            transactions.writeHousekeeping(sql -> insert(sql, client, path, nonce));
+            transactions.writeHousekeeping(sql -> insert(sql, caller, path, nonce));
             return true;
         } catch (DuplicateKeyException used) {
             return false;
@@ -38,11 +38,11 @@ public final class SeenNonces {
     }
 
     /** Records the nonce in the caller's transaction, which ends with a {@link DuplicateKeyException} if it was used. Returns 1. */
-    public static int insert(DSLContext sql, String client, String path, String nonce) {
+    public static int insert(DSLContext sql, String caller, String path, String nonce) {
         // Plain JDBC: this runs for every request, and jOOQ would parse the text each time.
         return sql.connectionResult(connection -> {
             try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-                insert.setString(1, client);
+                insert.setString(1, caller);
                 insert.setString(2, path);
                 insert.setString(3, nonce);
                 return insert.executeUpdate();

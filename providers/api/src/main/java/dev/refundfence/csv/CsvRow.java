@@ -12,11 +12,11 @@ public final class CsvRow {
     private final Map<String, String> fields;
     private final @Nullable String error;
 
-    CsvRow(long number, List<String> cells, Map<String, String> fields, @Nullable String fault) {
+    CsvRow(long number, List<String> cells, Map<String, String> fields, @Nullable String error) {
         this.cells = cells;
         this.number = number;
         this.fields = fields;
-        this.error = fault;
+        this.error = error;
     }
 
     /** The row number as in a spreadsheet: from 1, counting the header and empty rows. */

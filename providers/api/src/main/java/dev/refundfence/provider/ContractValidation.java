@@ -72,7 +72,7 @@ final class ContractValidation {
 
     private static IllegalArgumentException invalid(String field, String rule, Object value) {
         // These three settings stand directly under the provider. All others are under its "contract" key.
-        String group = field.matches("(connect|read)-timeout|calls-per-second") ? "" : "contract.";
+        String group = field.matches("(connect|read)-timeout|requests-per-second") ? "" : "contract.";
         return new IllegalArgumentException(group + field + " " + rule + ", not " + value);
     }
 }

@@ -56,7 +56,7 @@ public record ParsedRefund(
     }
 
     /** The outcome for our refund: a mismatch if payment, amount or key differ, and otherwise that of the status. */
-    public ProviderOutcome comparedWith(CallOrder send) {
+    public ProviderOutcome comparedWith(SendRequest send) {
         StringJoiner differences = new StringJoiner(", ");
         if (!providerPaymentId.equals(send.providerPaymentId())) {
             differences.add("payment " + Truncate.code(providerPaymentId));
@@ -84,7 +84,7 @@ public record ParsedRefund(
      * This refund as the result of a send or a look-up. {@code payload} is stored as evidence, so it must contain no
      * secrets and no personal data.
      */
-    public ProviderGateway.ProviderResult toResult(CallOrder send, String payload) {
+    public ProviderGateway.ProviderResult toResult(SendRequest send, String payload) {
         return new ProviderGateway.ProviderResult(comparedWith(send), reply(payload));
     }
 
@@ -104,7 +104,7 @@ public record ParsedRefund(
     }
 
     /** This refund as an entry of its payment's list. It must have an id and an amount. Its time may be null. */
-    public RefundListSearch.ListedRefund toListedRefund(CallOrder send, String payload, @Nullable Instant createdAt) {
+    public RefundListSearch.ListedRefund toListedRefund(SendRequest send, String payload, @Nullable Instant createdAt) {
         String name = Objects.requireNonNull(id);
         return new RefundListSearch.ListedRefund(
                 name,

@@ -304,15 +304,15 @@ public record ProviderContract(
      *
      * @param connectTimeout the time-out for connecting
      * @param readTimeout the time-out for the whole reply to one request
-     * @param callsPerSecond the rate limit, in HTTP requests: those of sends, look-ups and reads of payments together
+     * @param requestsPerSecond the rate limit, in HTTP requests: those of sends, look-ups and reads of payments together
      */
-    public record HttpLimits(Duration connectTimeout, Duration readTimeout, double callsPerSecond) {
+    public record HttpLimits(Duration connectTimeout, Duration readTimeout, double requestsPerSecond) {
 
         /** Refuses a time-out or a rate that is not positive. */
         public HttpLimits {
             ContractValidation.positive("connect-timeout", connectTimeout);
             ContractValidation.positive("read-timeout", readTimeout);
-            ContractValidation.rate("calls-per-second", callsPerSecond);
+            ContractValidation.rate("requests-per-second", requestsPerSecond);
         }
     }
 

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 public record ProviderEvent(
         String id,
         RefundRef refundRef,
-        Function<CallOrder, ProviderOutcome> outcomeFor,
+        Function<SendRequest, ProviderOutcome> outcomeFor,
         Reply reply,
         @Nullable ReportedRefund refund) {
 
     /** An event that describes no refund. */
-    public ProviderEvent(String id, RefundRef about, Function<CallOrder, ProviderOutcome> meaning, Reply reply) {
+    public ProviderEvent(String id, RefundRef about, Function<SendRequest, ProviderOutcome> meaning, Reply reply) {
         this(id, about, meaning, reply, null);
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The adapter for one account at a provider, as {@link ProviderType#open} makes it. It must implement
- * {@link #render(CallOrder)} and {@link #send(CallOrder)}; the other calls are needed only if the contract promises
+ * {@link #render(SendRequest)} and {@link #send(SendRequest)}; the other calls are needed only if the contract promises
  * them.
  *
  * <p>A send is one HTTP request; a look-up by list may need several. Implementations are thread-safe, never retry or
@@ -81,10 +81,10 @@ public interface ProviderGateway {
      * Writes the refund's request, without secrets. The application stores the text before the first send. The same
      * refund and settings must give the same text.
      */
-    String render(CallOrder send);
+    String render(SendRequest send);
 
     /** The overload that the application calls. Override it if the request depends on the read of the payment. */
-    default String render(CallOrder send, PaymentRead read) {
+    default String render(SendRequest send, PaymentRead read) {
         return render(send);
     }
 
@@ -93,18 +93,18 @@ public interface ProviderGateway {
      * the database could have changed the text. Override this if {@link #render} may change between releases, or
      * depends on settings or on the read of the payment.
      */
-    default boolean isRequestFor(CallOrder send, String stored) {
+    default boolean isRequestFor(SendRequest send, String stored) {
         return render(send).equals(stored);
     }
 
-    /** Sends the stored {@link CallOrder#sentRequest}, which must not be null, under the refund's provider key. */
-    ProviderResult send(CallOrder send);
+    /** Sends the stored {@link SendRequest#sentRequest}, which must not be null, under the refund's provider key. */
+    ProviderResult send(SendRequest send);
 
     /**
      * The overload that the application calls. Override it if a request carries a timestamp, or if the provider does
      * not take an idempotency key again after a refusal.
      */
-    default ProviderResult send(CallOrder send, SendContext sending) {
+    default ProviderResult send(SendRequest send, SendContext sending) {
         return send(send);
     }
 
@@ -114,7 +114,7 @@ public interface ProviderGateway {
      *
      * @param way one of the contract's; {@code PROVIDER_ID} only where {@code send.providerRefundId()} is not null, and never {@code DIFFERENCE}
      */
-    default ProviderResult lookUp(CallOrder send, LookupWay way) {
+    default ProviderResult lookUp(SendRequest send, LookupWay way) {
         return new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
     }
 

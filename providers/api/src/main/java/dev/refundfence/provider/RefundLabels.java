@@ -1,7 +1,7 @@
 package dev.refundfence.provider;
 
 import dev.refundfence.core.Truncate;
-import dev.refundfence.provider.CallOrder.ShopFields;
+import dev.refundfence.provider.SendRequest.CallerFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,8 +24,8 @@ public record RefundLabels(String orderNumber, String reason) {
     }
 
     /** The labels for the refund's first send. The settings must be valid. */
-    public static RefundLabels of(CallOrder send, ProviderSettings settings) {
-        ShopFields fields = send.shopFields();
+    public static RefundLabels of(SendRequest send, ProviderSettings settings) {
+        CallerFields fields = send.callerFields();
         String source = settings.get(ORDER_NUMBER_FROM);
         String orderNumber = switch (source) {
             case "" -> "";
@@ -40,8 +40,8 @@ public record RefundLabels(String orderNumber, String reason) {
      * The labels under every possible setting. A resend must repeat the first request even if the settings have changed since, so
      * {@link ProviderGateway#isRequestFor} accepts a request with any of these.
      */
-    public static Stream<RefundLabels> underAnySettings(CallOrder send) {
-        ShopFields fields = send.shopFields();
+    public static Stream<RefundLabels> underAnySettings(SendRequest send) {
+        CallerFields fields = send.callerFields();
         return Stream.concat(
                         Stream.of(
                                 "",

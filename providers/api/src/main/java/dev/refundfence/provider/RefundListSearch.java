@@ -4,7 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -85,7 +85,7 @@ public final class RefundListSearch {
      * @param onError interprets any other HTTP result
      */
     public static ProviderResult search(
-            CallOrder send,
+            SendRequest send,
             int maxRequests,
             Function<Optional<String>, HttpResult> fetch,
             Function<String, Page> parse,
@@ -101,7 +101,7 @@ public final class RefundListSearch {
     }
 
     private static ProviderResult search(
-            CallOrder send,
+            SendRequest send,
             int maxRequests,
             Function<Optional<String>, HttpResult> fetch,
             Function<String, Page> parse,
@@ -143,9 +143,9 @@ public final class RefundListSearch {
     public static ProviderResult listUntil(ProviderGateway gateway, PaymentQuery payment, @Nullable String id) {
         // A look-up for a random key, which no refund has, reports every listed refund as somebody else's.
         var none = new RefundKey(
-                new Scope("none"), new OperationKey(UUID.randomUUID().toString()));
+                new Caller("none"), new OperationKey(UUID.randomUUID().toString()));
         ProviderResult listed = gateway.lookUp(
-                new CallOrder(
+                new SendRequest(
                         none,
                         payment.provider(),
                         ProviderKey.uuid(none),
@@ -161,7 +161,7 @@ public final class RefundListSearch {
     }
 
     /** The outcome if this part of the list contains our refund; else empty. */
-    static Optional<ProviderOutcome> outcomeIfListed(CallOrder send, List<ListedRefund> refunds) {
+    static Optional<ProviderOutcome> outcomeIfListed(SendRequest send, List<ListedRefund> refunds) {
         List<ListedRefund> ours =
                 refunds.stream().filter(refund -> isOurs(send, refund)).toList();
         return switch (ours.size()) {
@@ -172,7 +172,7 @@ public final class RefundListSearch {
     }
 
     /** The outcome of a complete list: that of our refund, or ambiguous if one could be ours, or else not found. */
-    static ProviderOutcome outcomeOfCompleteList(CallOrder send, List<ListedRefund> refunds) {
+    static ProviderOutcome outcomeOfCompleteList(SendRequest send, List<ListedRefund> refunds) {
         return outcomeIfListed(send, refunds).orElseGet(() -> {
             List<ListedRefund> candidates =
                     refunds.stream().filter(couldBeOurs(send)).toList();
@@ -180,7 +180,7 @@ public final class RefundListSearch {
         });
     }
 
-    private static Optional<Reply> evidence(CallOrder send, List<ListedRefund> refunds) {
+    private static Optional<Reply> evidence(SendRequest send, List<ListedRefund> refunds) {
         return refunds.stream()
                 .filter(refund -> isOurs(send, refund))
                 .map(ListedRefund::evidence)
@@ -188,13 +188,13 @@ public final class RefundListSearch {
                 .findFirst();
     }
 
-    private static boolean isOurs(CallOrder send, ListedRefund refund) {
+    private static boolean isOurs(SendRequest send, ListedRefund refund) {
         return refund.id().equals(send.providerRefundId())
                 || send.providerKey().value().equals(refund.reference());
     }
 
     // A refund of our amount without a reference may be ours. A failed one moved no money, so it does not matter.
-    private static Predicate<ListedRefund> couldBeOurs(CallOrder send) {
+    private static Predicate<ListedRefund> couldBeOurs(SendRequest send) {
         return refund -> refund.reference() == null
                 && refund.amount().equals(send.amount())
                 && !(refund.outcome() instanceof Failed)

@@ -63,14 +63,14 @@ public record ReportedRefund(
     }
 
     /** Describes our own refund of that amount by the outcome of a call; null if the outcome names no refund id. */
-    public static @Nullable ReportedRefund of(ProviderOutcome outcome, Money ordered) {
+    public static @Nullable ReportedRefund of(ProviderOutcome outcome, Money requested) {
         String id = outcome.namedRefundId();
         Status status = switch (outcome) {
             case ProviderOutcome.Succeeded succeeded -> Status.SUCCEEDED;
             case ProviderOutcome.Failed failed -> Status.FAILED;
             default -> Status.PENDING;
         };
-        return id == null ? null : new ReportedRefund(id, List.of(), ordered, status);
+        return id == null ? null : new ReportedRefund(id, List.of(), requested, status);
     }
 
     /** The status as an outcome. It is only a hint, because the amount was not compared with that of our refund. */

@@ -28,7 +28,7 @@ public enum ReviewReason {
     /** No send reached the provider within {@code unknown-for}. */
     PROVIDER_UNREACHABLE,
     /** Something on our side has kept the refund from being sent for {@code unknown-for}, such as stalled workers or a wrong setting. */
-    INTERNAL_FAULT,
+    INTERNAL_ERROR,
     /** The payment is disputed, so no send may begin. */
     PAYMENT_DISPUTED,
     /** Money was given back in another way while the refund waited, and too little is left for it. */

@@ -118,7 +118,7 @@ public record SettlementLine(
                         : ReportedRefund.Status.FAILED);
     }
 
-    private ProviderOutcome meaning(CallOrder send) {
+    private ProviderOutcome meaning(SendRequest send) {
         if (status != Status.SUCCEEDED) {
             // The amount of a failed or returned refund is not compared. The line is only a hint, and a look-up
             // decides.

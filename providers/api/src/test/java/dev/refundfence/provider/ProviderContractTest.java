@@ -72,7 +72,7 @@ class ProviderContractTest {
     @ParameterizedTest
     @ValueSource(doubles = {0, -1, Double.NaN, Double.POSITIVE_INFINITY})
     void a_rate_that_is_never_or_for_ever_is_refused(double rate) {
-        assertThatThrownBy(() -> new HttpLimits(OK, OK, rate)).hasMessageStartingWith("calls-per-second must ");
+        assertThatThrownBy(() -> new HttpLimits(OK, OK, rate)).hasMessageStartingWith("requests-per-second must ");
     }
 
     @Test

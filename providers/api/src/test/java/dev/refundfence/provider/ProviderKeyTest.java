@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
@@ -22,19 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ProviderKeyTest {
 
-    private static ProviderKey key(String scope, String operationKey, int length) {
-        return ProviderKey.derive(new RefundKey(new Scope(scope), new OperationKey(operationKey)), length);
+    private static ProviderKey key(String caller, String operationKey, int length) {
+        return ProviderKey.derive(new RefundKey(new Caller(caller), new OperationKey(operationKey)), length);
     }
 
-    // Computed by Python: base32(sha256(scope + NUL + operation key)), lower case, without padding.
+    // Computed by Python: base32(sha256(caller + NUL + operation key)), lower case, without padding.
     @ParameterizedTest
     @CsvSource({
         "shop, refund-1, lccdc4pulpmlxidi4ciiyeb6ln74vs3p7khch5lzbl2jle5gty2a",
         "shop, Refund-1, oun7yzwp2tgufzzolnfvyzuronvqdzqdn2vlc3tlguqnqlsqrnvq",
         "a, b, lgzhdlq3xsy5ghkbskmbp5frn62dt22pgfjawwwr2xhjreqkoe4a"
     })
-    void known_vectors_stay_what_they_are(String scope, String operationKey, String expected) {
-        assertThat(key(scope, operationKey, ProviderKey.MAX_LENGTH)).hasToString(expected);
+    void known_vectors_stay_what_they_are(String caller, String operationKey, String expected) {
+        assertThat(key(caller, operationKey, ProviderKey.MAX_LENGTH)).hasToString(expected);
     }
 
     @ParameterizedTest
@@ -70,14 +70,14 @@ class ProviderKeyTest {
     }
 
     @Test
-    void scope_and_key_do_not_run_together() {
+    void caller_and_key_do_not_run_together() {
         assertThat(key("ab", "c", 52)).isNotEqualTo(key("a", "bc", 52));
     }
 
     // Computed by Python from the same digest: its first 128 bits, less six for version 8 and the usual variant.
     @Test
     void a_provider_that_takes_uuids_only_gets_one_made_of_the_same_name() {
-        RefundKey refund = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
+        RefundKey refund = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
         KeyPromise promise = new KeyPromise(Alphabet.UUID, 36, Duration.ZERO, Resend.NO_PROMISE);
 
         assertThat(promise.keyOf(refund)).hasToString("58843171-f45b-88bb-a81a-382423040f96");

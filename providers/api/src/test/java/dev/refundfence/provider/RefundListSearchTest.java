@@ -6,7 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Failed;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Two refunds of the same amount are distinguished only by our key or the provider's id. */
 class RefundListSearchTest {
 
-    private static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
+    private static final RefundKey KEY = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
     private static final ProviderKey OURS = ProviderKey.derive(KEY, ProviderKey.MAX_LENGTH);
     private static final Instant ACCEPTED_AT = Instant.parse("2026-12-01T12:00:00Z");
     private static final Money AMOUNT = new Money(1500, "EUR");
@@ -77,17 +77,17 @@ class RefundListSearchTest {
 
     @Test
     void a_part_of_the_list_proves_what_it_shows_and_nothing_else() {
-        assertThat(RefundListSearch.outcomeIfListed(order(null), List.of(named("re_1", OURS.value()))))
+        assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(named("re_1", OURS.value()))))
                 .contains(new Succeeded("re_1"));
-        assertThat(RefundListSearch.outcomeIfListed(order(null), List.of(nameless("re_2", 1500)))).isEmpty();
+        assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(nameless("re_2", 1500)))).isEmpty();
     }
 
     private static ProviderOutcome whole(@Nullable String idKnown, ListedRefund... refunds) {
-        return RefundListSearch.outcomeOfCompleteList(order(idKnown), List.of(refunds));
+        return RefundListSearch.outcomeOfCompleteList(sendRequest(idKnown), List.of(refunds));
     }
 
-    private static CallOrder order(@Nullable String idKnown) {
-        return new CallOrder(KEY, "bank", OURS, "pay-1", AMOUNT, idKnown, null, ACCEPTED_AT);
+    private static SendRequest sendRequest(@Nullable String idKnown) {
+        return new SendRequest(KEY, "bank", OURS, "pay-1", AMOUNT, idKnown, null, ACCEPTED_AT);
     }
 
     private static ListedRefund named(String id, String reference) {

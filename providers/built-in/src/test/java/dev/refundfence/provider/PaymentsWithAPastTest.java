@@ -11,10 +11,10 @@ import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInPayPal;
-import dev.refundfence.standin.StandInStripe;
-import dev.refundfence.standin.Webhook;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.fake.Webhook;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,13 +34,13 @@ class PaymentsWithAPastTest {
     private static final Instant LONG_AGO =
             Instant.now().minus(Duration.ofDays(200)).truncatedTo(ChronoUnit.SECONDS);
 
-    private StandIn fake;
+    private FakeProvider fake;
     private TestAccount account;
     private ProviderGateway gateway;
     private String payment;
 
     private void start(String name) throws IOException {
-        fake = StandIn.start(name);
+        fake = FakeProvider.start(name);
         ProviderType type = ServiceLoader.load(ProviderType.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(each -> each.name().equals(name))
@@ -125,7 +125,7 @@ class PaymentsWithAPastTest {
     @Test
     void a_stripe_charge_stands_for_its_payment_intent_and_is_never_read_under_its_own_id() throws Exception {
         start("stripe");
-        String charge = StandInStripe.chargeOf(payment);
+        String charge = FakeStripe.chargeOf(payment);
 
         assertThat(gateway.isOtherFormOfId(charge)).isTrue();
         assertThat(gateway.isOtherFormOfId(payment)).isFalse();
@@ -137,7 +137,7 @@ class PaymentsWithAPastTest {
     @Test
     void a_failed_attempt_and_a_refund_are_no_stripe_payments() throws IOException {
         start("stripe");
-        String attempt = ((StandInStripe) fake).addFailedAttempt(payment);
+        String attempt = ((FakeStripe) fake).addFailedAttempt(payment);
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway.findPayment(attempt))
@@ -152,14 +152,14 @@ class PaymentsWithAPastTest {
     void a_stripe_charge_without_a_payment_intent_is_refunded_under_its_own_id(String charge) throws Exception {
         start("stripe");
         fake.capture(charge, WHOLE.minor(), WHOLE.currency());
-        CallOrder order = account.order(charge, PART);
+        SendRequest send = account.sendRequest(charge, PART);
 
         assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(charge, WHOLE));
-        assertThat(gateway.send(order).outcome()).isInstanceOf(Succeeded.class);
+        assertThat(gateway.send(send).outcome()).isInstanceOf(Succeeded.class);
         assertThat(fake.moved(charge)).containsExactly(PART.minor());
-        assertThat(gateway.lookUp(order, LookupWay.LIST_BY_PAYMENT).outcome()).isInstanceOf(Succeeded.class);
+        assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).outcome()).isInstanceOf(Succeeded.class);
         fake.dispute(charge, "needs_response");
-        var shown = (PaymentRead.Described) account.read(order).read();
+        var shown = (PaymentRead.Described) account.read(send).read();
         assertThat(shown.coverage()).isEqualTo(PaymentRead.RefundCoverage.CONTAINS_THIS_REFUND);
         assertThat(shown.disputeOpen()).isTrue();
     }
@@ -167,7 +167,7 @@ class PaymentsWithAPastTest {
     @Test
     void a_stripe_charge_without_a_payment_intent_shows_its_transfer_to_a_seller() throws IOException {
         start("stripe");
-        ((StandInStripe) fake).captureForSeller("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
+        ((FakeStripe) fake).captureForSeller("ch_old", WHOLE.minor(), WHOLE.currency(), 0);
 
         assertThat(((PaymentRead.Described) read("ch_old").read()).split()).isEqualTo(PaymentRead.Split.TRANSFER);
     }
@@ -175,7 +175,7 @@ class PaymentsWithAPastTest {
     @Test
     void a_paypal_order_stands_for_its_capture_unless_it_has_several() throws Exception {
         start("paypal");
-        var paypal = (StandInPayPal) fake;
+        var paypal = (FakePayPal) fake;
         String second = paypal.paymentId(2);
         assertThat(gateway.findPayment(paypal.orderOf(payment))).isEqualTo(new FoundPayment(payment, WHOLE));
 

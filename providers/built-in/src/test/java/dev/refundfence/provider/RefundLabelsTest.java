@@ -3,12 +3,12 @@ package dev.refundfence.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder.ShopFields;
+import dev.refundfence.provider.SendRequest.CallerFields;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.Webhook;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.Webhook;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"stripe", "adyen", "paypal", "mollie"})
 class RefundLabelsTest {
 
-    private static final ShopFields FIELDS = new ShopFields("pay-7", "Return", Map.of("order", "A-1001"));
+    private static final CallerFields FIELDS = new CallerFields("pay-7", "Return", Map.of("order", "A-1001"));
 
     private final ProviderType type;
-    private StandIn provider;
+    private FakeProvider provider;
 
     RefundLabelsTest(String name) {
         type = ServiceLoader.load(ProviderType.class).stream()
@@ -40,7 +40,7 @@ class RefundLabelsTest {
 
     @BeforeEach
     void start() throws IOException {
-        provider = StandIn.start(type.name());
+        provider = FakeProvider.start(type.name());
         provider.capture(provider.paymentId(1), 10_000, "EUR");
     }
 
@@ -51,10 +51,10 @@ class RefundLabelsTest {
 
     @Test
     void nothing_is_sent_without_its_setting() {
-        assertThat(order(account("", ""), FIELDS, 100).sentRequest())
+        assertThat(sendRequest(account("", ""), FIELDS, 100).sentRequest())
                 .doesNotContain("pay-7", "A-1001")
                 .doesNotContainIgnoringCase("return");
-        assertThat(order(account("payment-id", "false"), FIELDS, 100).sentRequest())
+        assertThat(sendRequest(account("payment-id", "false"), FIELDS, 100).sentRequest())
                 .contains("pay-7")
                 .doesNotContainIgnoringCase("return");
         assertThat(RefundLabels.validate(type, account("payment-id", "true").settings()))
@@ -71,17 +71,17 @@ class RefundLabelsTest {
         String odd = "退\"款\\:/&=\r\n\u2028😀".repeat(60);
 
         for (long minor : List.of(100L, 200L)) {
-            CallOrder order = order(account, new ShopFields("pay-7", odd, Map.of("order", odd)), minor);
-            account.read(order);
+            SendRequest send = sendRequest(account, new CallerFields("pay-7", odd, Map.of("order", odd)), minor);
+            account.read(send);
 
-            assertThat(account.gateway().send(order).outcome()).isInstanceOfAny(Succeeded.class, Pending.class);
+            assertThat(account.gateway().send(send).outcome()).isInstanceOfAny(Succeeded.class, Pending.class);
             Webhook webhook = provider.signed(provider.events().getLast());
             ProviderEvent event = ((WebhookMessage.Authentic)
                             account.readWebhook(webhook.headers(), webhook.body()).getFirst())
                     .event();
             assertThat(event.refundRef().providerKey())
-                    .isEqualTo(order.providerKey().value());
-            assertThat(event.reply().payload() + order).doesNotContain("退");
+                    .isEqualTo(send.providerKey().value());
+            assertThat(event.reply().payload() + send).doesNotContain("退");
         }
         assertThat(provider.moved(provider.paymentId(1))).containsExactly(100L, 200L);
     }
@@ -92,13 +92,13 @@ class RefundLabelsTest {
                 List.of(account("", ""), account("metadata.order", "true"), account("operation-key", "false"));
 
         for (TestAccount first : accounts) {
-            CallOrder order = order(first, FIELDS, 100);
-            assertThat(accounts).allMatch(later -> later.gateway().isRequestFor(order, order.sentRequest()));
+            SendRequest send = sendRequest(first, FIELDS, 100);
+            assertThat(accounts).allMatch(later -> later.gateway().isRequestFor(send, send.sentRequest()));
         }
-        CallOrder order = order(accounts.get(1), FIELDS, 100);
+        SendRequest send = sendRequest(accounts.get(1), FIELDS, 100);
         assertThat(accounts.get(1)
                         .gateway()
-                        .isRequestFor(order, order.sentRequest().replace("A-1001", "B-1001")))
+                        .isRequestFor(send, send.sentRequest().replace("A-1001", "B-1001")))
                 .isFalse();
     }
 
@@ -109,7 +109,7 @@ class RefundLabelsTest {
         return new TestAccount(type, provider.address(), settings);
     }
 
-    private CallOrder order(TestAccount account, ShopFields fields, long minor) {
-        return account.order(provider.paymentId(1), new Money(minor, "EUR"), fields);
+    private SendRequest sendRequest(TestAccount account, CallerFields fields, long minor) {
+        return account.sendRequest(provider.paymentId(1), new Money(minor, "EUR"), fields);
     }
 }

@@ -1,6 +1,6 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.workflow.WorkflowInterface;
 import io.temporal.workflow.WorkflowMethod;
 import org.jspecify.annotations.Nullable;
@@ -17,5 +17,5 @@ public interface AwaitWorkflow {
      */
     @WorkflowMethod
     @Nullable
-    String await(StatusOrder order);
+    String await(StatusRequest request);
 }

@@ -10,7 +10,7 @@ import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.failure.CanceledFailure;
 import io.temporal.failure.NexusOperationFailure;
 import io.temporal.workflow.NexusOperationCancellationType;
@@ -36,17 +36,17 @@ public final class NexusRefundClient implements RefundClient {
 
     private final RefundService service;
     private final RefundService waits;
-    private final SignedOrders orders;
+    private final CallerRequests requests;
 
     /**
      * Creates a client that signs every request.
      *
      * @param endpoint the Nexus endpoint whose target is the refund workers' task queue
-     * @param scope the caller's name in the service's settings
-     * @param secret one of {@code refunds.clients.<scope>.secrets}; take it from the worker's settings, never from the
+     * @param caller the caller's name in the service's settings
+     * @param secret one of {@code refunds.callers.<caller>.secrets}; take it from the worker's settings, never from the
      *     workflow's input
      */
-    public NexusRefundClient(String endpoint, String scope, String secret) {
+    public NexusRefundClient(String endpoint, String caller, String secret) {
         var options = NexusServiceOptions.newBuilder().setEndpoint(endpoint);
         this.service = Workflow.newNexusServiceStub(RefundService.class, options.build());
         // The service ignores the cancellation of a wait, so a cancelled workflow must not wait for its effect.
@@ -55,20 +55,20 @@ public final class NexusRefundClient implements RefundClient {
                 .setCancellationType(NexusOperationCancellationType.ABANDON)
                 .build());
         this.waits = Workflow.newNexusServiceStub(RefundService.class, options.build());
-        this.orders = new SignedOrders(scope, secret);
+        this.requests = new CallerRequests(caller, secret);
     }
 
     /** Registers the payment. If its provider must be asked and is unavailable, retries until the provider answers. */
     @Override
     public Registration register(NewPayment payment) {
-        return orders.register(payment, (order, parsed) -> registerUntilAnswered(order));
+        return requests.register(payment, (request, parsed) -> registerUntilAnswered(request));
     }
 
     // The client repeats the call itself. If the service's handler failed instead, Nexus would retry it too,
     // but would also open its circuit breaker for all other calls.
-    private RegisterResult registerUntilAnswered(PaymentOrder order) {
+    private RegisterResult registerUntilAnswered(PaymentRequest request) {
         for (long seconds = 1; ; seconds = Math.min(2 * seconds, LONGEST_PAUSE_SECONDS)) {
-            RegisterResult result = call(() -> service.register(order));
+            RegisterResult result = call(() -> service.register(request));
             if (!RefusalCode.PROVIDER_UNAVAILABLE.word().equals(result.code())) {
                 return result;
             }
@@ -78,18 +78,18 @@ public final class NexusRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund refund) {
-        return orders.request(refund, (order, parsed) -> call(() -> service.request(order)));
+        return requests.request(refund, (request, parsed) -> call(() -> service.request(request)));
     }
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusOrder order = question(key, 0);
-        return read(order, () -> service.status(order));
+        StatusRequest request = question(key, 0);
+        return read(request, () -> service.status(request));
     }
 
     @Override
     public Cancellation cancel(String key) {
-        return orders.cancel(
+        return requests.cancel(
                 key,
                 (refund, signature) ->
                         call(() -> service.cancel(RefundRuns.keyOnly(refund).signed(signature))));
@@ -100,7 +100,7 @@ public final class NexusRefundClient implements RefundClient {
         long start = Workflow.currentTimeMillis();
         Duration left = atMost;
         do {
-            StatusOrder question = question(key, left.toDays() > 0 ? LONGEST_WAIT_MS : left.toMillis());
+            StatusRequest question = question(key, left.toDays() > 0 ? LONGEST_WAIT_MS : left.toMillis());
             Refund refund = read(question, () -> waits.await(question))
                     .orElseThrow(() -> new NoSuchElementException("there is no refund " + key));
             if (refund.state().isClosed()) {
@@ -111,17 +111,17 @@ public final class NexusRefundClient implements RefundClient {
         throw new TimeoutException("refund " + key + " is still open, and goes on");
     }
 
-    private StatusOrder question(String key, long waitMs) {
-        return orders.statusRequest(key, Workflow.randomUUID().toString(), waitMs);
+    private StatusRequest question(String key, long waitMs) {
+        return requests.statusRequest(key, Workflow.randomUUID().toString(), waitMs);
     }
 
     /** Asks again if the answer's signature is wrong. That also happens if the secret is replaced during a wait. */
-    private Optional<Refund> read(StatusOrder question, Supplier<@Nullable String> operation) {
+    private Optional<Refund> read(StatusRequest question, Supplier<@Nullable String> operation) {
         for (int tries = 0; tries < TRIES; tries++) {
             String summary = call(operation);
             // The check is a side effect, so that a replay with a newer secret takes the same branch.
-            if (summary == null || Workflow.sideEffect(Boolean.class, () -> orders.isGenuine(summary, question))) {
-                return orders.parseStatus(summary, OrderSigner::documentOf);
+            if (summary == null || Workflow.sideEffect(Boolean.class, () -> requests.isGenuine(summary, question))) {
+                return requests.parseStatus(summary, RequestSigner::documentOf);
             }
         }
         throw new NoAnswerException("the status was not written by the refund service", null);

@@ -17,7 +17,7 @@ public interface PaymentWorkflow {
 
     /** Stores the payment, or compares it with the one already stored under its id. */
     @WorkflowMethod
-    RegisterResult register(PaymentOrder order);
+    RegisterResult register(PaymentRequest request);
 
     /** Registers payments. Safe to retry. */
     @ActivityInterface
@@ -25,7 +25,7 @@ public interface PaymentWorkflow {
 
         /** Stores the payment, or compares it with the one already stored under its id. */
         @ActivityMethod(name = "register")
-        RegisterResult register(PaymentOrder order);
+        RegisterResult register(PaymentRequest request);
     }
 
     /**

@@ -27,11 +27,11 @@ public interface RefundActivities {
 
     /** Stores the refund request and reserves its amount, or returns what is already stored. */
     @ActivityMethod(name = "accept")
-    AcceptAnswer accept(RefundOrder order);
+    AcceptAnswer accept(RefundRequest request);
 
     /** Cancels a refund that was never sent. The request has only its key and a signature. */
     @ActivityMethod(name = "cancel")
-    CancelAnswer cancel(RefundOrder stored);
+    CancelAnswer cancel(RefundRequest stored);
 
     /** Terminates the calling run with {@link RefundStarts#CANCEL_REFUSED}, and starts the refund's next one. */
     @ActivityMethod(name = "replaceRun")

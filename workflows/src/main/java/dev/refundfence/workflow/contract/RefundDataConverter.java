@@ -59,7 +59,7 @@ public final class RefundDataConverter {
             try {
                 return super.fromData(content, valueClass, valueType);
             } catch (DataConverterException malformed) {
-                if (!List.of(RefundOrder.class, PaymentOrder.class, StatusWorkflow.StatusOrder.class)
+                if (!List.of(RefundRequest.class, PaymentRequest.class, StatusWorkflow.StatusRequest.class)
                         .contains(valueClass)) {
                     throw malformed;
                 }

@@ -2,7 +2,7 @@ package dev.refundfence.workflow.contract;
 
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
@@ -49,16 +49,16 @@ final class RefundRuns {
         this.timeout = timeout;
     }
 
-    AcceptResult accept(RefundOrder order, WorkflowOptions options) {
+    AcceptResult accept(RefundRequest request, WorkflowOptions options) {
         return sendUpdate(id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options);
             return WorkflowClient.startUpdateWithStart(
-                    refund::accept, order, update(id), new WithStartWorkflowOperation<>(refund::run, order));
+                    refund::accept, request, update(id), new WithStartWorkflowOperation<>(refund::run, request));
         });
     }
 
     CancelResult cancel(RefundKey key, String signature) {
-        RefundOrder stored = keyOnly(key);
+        RefundRequest stored = keyOnly(key);
         return sendUpdate(id -> {
             RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
             return WorkflowClient.startUpdateWithStart(
@@ -68,20 +68,20 @@ final class RefundRuns {
 
     /** See {@link StatusWorkflow#status}. */
     @Nullable
-    String status(StatusWorkflow.StatusOrder order, RefundKey key) {
+    String status(StatusWorkflow.StatusRequest request, RefundKey key) {
         WorkflowOptions options = WorkflowOptions.newBuilder()
                 .setTaskQueue(TaskQueues.REFUNDS)
-                .setWorkflowId(WorkflowIds.forStatus(key, String.valueOf(order.nonce())))
+                .setWorkflowId(WorkflowIds.forStatus(key, String.valueOf(request.nonce())))
                 // Without a time-out, status requests would pile up during an outage, and delay the refunds after it.
                 .setWorkflowExecutionTimeout(timeout.plusSeconds(1))
                 .setStaticSummary("STATUS of " + key)
                 .build();
-        return runOnce(client.newWorkflowStub(StatusWorkflow.class, options), order, String.class);
+        return runOnce(client.newWorkflowStub(StatusWorkflow.class, options), request, String.class);
     }
 
     /** Waits until the refund's run has ended, or for {@code atMost}. Starts a run if none is open. */
     void awaitEnd(RefundKey key, Duration atMost) {
-        RefundOrder stored = keyOnly(key);
+        RefundRequest stored = keyOnly(key);
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, RefundStarts.options(key, stored));
         Deadline deadline = Deadline.of(atMost);
         try {
@@ -92,7 +92,7 @@ final class RefundRuns {
         }
     }
 
-    RegisterResult register(PaymentOrder order, PaymentRequest request) {
+    RegisterResult register(PaymentRequest paymentRequest, ValidPaymentRequest request) {
         WorkflowOptions options = WorkflowOptions.newBuilder()
                 .setTaskQueue(TaskQueues.REFUNDS)
                 .setWorkflowId(WorkflowIds.newForPayment(request))
@@ -100,20 +100,20 @@ final class RefundRuns {
                         + Objects.toString(
                                 request.captured(), "at " + request.providerRef().provider()) + " as " + request.paymentId())
                 .build();
-        return runOnce(client.newWorkflowStub(PaymentWorkflow.class, options), order, RegisterResult.class);
+        return runOnce(client.newWorkflowStub(PaymentWorkflow.class, options), paymentRequest, RegisterResult.class);
     }
 
-    private <R> R runOnce(Object workflow, Object order, Class<R> type) {
+    private <R> R runOnce(Object workflow, Object request, Class<R> type) {
         try {
-            return startAndAwait(WorkflowStub.fromTyped(workflow), order, type, Deadline.of(timeout));
+            return startAndAwait(WorkflowStub.fromTyped(workflow), request, type, Deadline.of(timeout));
         } catch (TimeoutException | WorkflowException | StatusRuntimeException e) {
             throw noAnswer(e);
         }
     }
 
-    private <R> R startAndAwait(WorkflowStub run, Object order, Class<R> type, Deadline deadline)
+    private <R> R startAndAwait(WorkflowStub run, Object request, Class<R> type, Deadline deadline)
             throws TimeoutException {
-        var unused = whenConnected(deadline, () -> run.start(order));
+        var unused = whenConnected(deadline, () -> run.start(request));
         return run.getResult(deadline.leftNanos(), TimeUnit.NANOSECONDS, type);
     }
 
@@ -185,8 +185,8 @@ final class RefundRuns {
                 .build();
     }
 
-    static RefundOrder keyOnly(RefundKey key) {
-        return RefundOrder.keyOnly(key.scope().value(), key.operationKey().value());
+    static RefundRequest keyOnly(RefundKey key) {
+        return RefundRequest.keyOnly(key.caller().value(), key.operationKey().value());
     }
 
     /** A deadline on the monotonic clock. */

@@ -16,7 +16,7 @@ public final class RefundSearchAttributes {
     public static final SearchAttributeKey<String> PROVIDER = SearchAttributeKey.forKeyword("RefundProvider");
 
     /** The name of the caller that asked for the refund. */
-    public static final SearchAttributeKey<String> SCOPE = SearchAttributeKey.forKeyword("RefundScope");
+    public static final SearchAttributeKey<String> CALLER = SearchAttributeKey.forKeyword("RefundCaller");
 
     /** The caller's own id of the payment. */
     public static final SearchAttributeKey<String> PAYMENT_ID = SearchAttributeKey.forKeyword("RefundPaymentId");
@@ -35,7 +35,7 @@ public final class RefundSearchAttributes {
 
     /** All of them, for registering them in a namespace. */
     public static final List<SearchAttributeKey<?>> ALL =
-            List.of(STATE, NEXT_ACTION, PROVIDER, SCOPE, PAYMENT_ID, REVIEW_REASON, ATTEMPT, AMOUNT_MINOR, BATCH);
+            List.of(STATE, NEXT_ACTION, PROVIDER, CALLER, PAYMENT_ID, REVIEW_REASON, ATTEMPT, AMOUNT_MINOR, BATCH);
 
     private RefundSearchAttributes() {}
 }

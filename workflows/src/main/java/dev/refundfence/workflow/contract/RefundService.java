@@ -3,7 +3,7 @@ package dev.refundfence.workflow.contract;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.nexusrpc.Operation;
 import io.nexusrpc.Service;
 import org.jspecify.annotations.Nullable;
@@ -17,20 +17,20 @@ public interface RefundService {
 
     /** Registers a payment. */
     @Operation
-    RegisterResult register(PaymentOrder order);
+    RegisterResult register(PaymentRequest request);
 
     /** Stores a refund, and starts its workflow. */
     @Operation
-    AcceptResult request(RefundOrder order);
+    AcceptResult request(RefundRequest request);
 
     /** Returns the refund's signed status: see {@link StatusWorkflow.StatusActivity#summary}. */
     @Operation
     @Nullable
-    String status(StatusOrder order);
+    String status(StatusRequest request);
 
-    /** Cancels a refund. The request has only its key and a signature: see {@link RefundOrder#keyOnly}. */
+    /** Cancels a refund. The request has only its key and a signature: see {@link RefundRequest#keyOnly}. */
     @Operation
-    CancelResult cancel(RefundOrder stored);
+    CancelResult cancel(RefundRequest stored);
 
     /**
      * Waits until the refund has closed: see {@link AwaitWorkflow}. A request to cancel this operation is ignored, so
@@ -38,5 +38,5 @@ public interface RefundService {
      */
     @Operation
     @Nullable
-    String await(StatusOrder order);
+    String await(StatusRequest request);
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.workflow.contract;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
 import io.temporal.client.BatchRequest;
@@ -29,25 +29,25 @@ public final class RefundStarts {
      * Options that join the open run or start one. Duplicates of a closed run are allowed: a workflow id is unique only within
      * Temporal's retention, so the database row decides whether a refund is done.
      */
-    public static WorkflowOptions options(RefundRequest request) {
+    public static WorkflowOptions options(ValidRefundRequest request) {
         return options(request, RefundView.UNACCEPTED);
     }
 
-    private static WorkflowOptions options(RefundRequest request, String state) {
+    private static WorkflowOptions options(ValidRefundRequest request, String state) {
         SearchAttributes attributes = attributes(request.key(), state)
                 .set(RefundSearchAttributes.PAYMENT_ID, request.paymentId())
                 .set(RefundSearchAttributes.AMOUNT_MINOR, request.amount().minor())
                 .build();
-        return options(request.key(), RefundOrders.toWireForm(request), attributes);
+        return options(request.key(), RefundRequestValidator.toWireForm(request), attributes);
     }
 
-    /** Like {@link #options(RefundRequest)}, for {@link RefundOrder#keyOnly}, whose payment and amount are not known yet. */
-    static WorkflowOptions options(RefundKey key, RefundOrder stored) {
+    /** Like {@link #options(ValidRefundRequest)}, for {@link RefundRequest#keyOnly}, whose payment and amount are not known yet. */
+    static WorkflowOptions options(RefundKey key, RefundRequest stored) {
         return options(key, stored, attributes(key, RefundView.UNACCEPTED).build());
     }
 
-    private static WorkflowOptions options(RefundKey key, RefundOrder order, SearchAttributes attributes) {
-        String summary = summary(order);
+    private static WorkflowOptions options(RefundKey key, RefundRequest request, SearchAttributes attributes) {
+        String summary = summary(request);
         return WorkflowOptions.newBuilder()
                 .setTaskQueue(TaskQueues.REFUNDS)
                 .setWorkflowId(WorkflowIds.forRefund(key))
@@ -60,7 +60,7 @@ public final class RefundStarts {
     }
 
     /** Signals the open run, or starts one, because the row may have changed or be due. */
-    public static void wake(WorkflowClient client, RefundRequest request) {
+    public static void wake(WorkflowClient client, ValidRefundRequest request) {
         RefundWorkflow refund = client.newWorkflowStub(RefundWorkflow.class, options(request, RefundView.STORED));
         BatchRequest signalWithStart = client.newSignalWithStartRequest();
         signalWithStart.add(refund::run, RefundRuns.keyOnly(request.key()));
@@ -72,18 +72,18 @@ public final class RefundStarts {
      * Starts the refund's run, or wakes it if one is open. With Temporal's eager start, a free worker of {@code client}
      * gets the first workflow task directly, without polling.
      */
-    public static void startEagerly(WorkflowClient client, RefundRequest request) {
+    public static void startEagerly(WorkflowClient client, ValidRefundRequest request) {
         if (!start(client, request, true)) {
             wake(client, request);
         }
     }
 
     /** Starts a run if none is open, and returns whether it did. Adds nothing to an open run's history. */
-    public static boolean startIfMissing(WorkflowClient client, RefundRequest request) {
+    public static boolean startIfMissing(WorkflowClient client, ValidRefundRequest request) {
         return start(client, request, false);
     }
 
-    private static boolean start(WorkflowClient client, RefundRequest request, boolean eagerly) {
+    private static boolean start(WorkflowClient client, ValidRefundRequest request, boolean eagerly) {
         WorkflowOptions options = WorkflowOptions.newBuilder(options(request, RefundView.STORED))
                 .setDisableEagerExecution(!eagerly)
                 .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_FAIL)
@@ -105,14 +105,14 @@ public final class RefundStarts {
                         .build())
                 .terminate(CANCEL_REFUSED);
         RefundKey key = WorkflowIds.keyOf(workflowId);
-        RefundOrder stored = RefundRuns.keyOnly(key);
+        RefundRequest stored = RefundRuns.keyOnly(key);
         var unused =
                 WorkflowClient.start(client.newWorkflowStub(RefundWorkflow.class, options(key, stored))::run, stored);
     }
 
     /** The refund's label in the UI: {@code REFUND 15.00 TWD of pay-1001}. */
-    public static String summary(RefundOrder order) {
-        return "REFUND " + RefundOrders.describe(order);
+    public static String summary(RefundRequest request) {
+        return "REFUND " + RefundRequestValidator.describe(request);
     }
 
     /** The memo: the refund's label and its current status. */
@@ -123,6 +123,6 @@ public final class RefundStarts {
     private static SearchAttributes.Builder attributes(RefundKey key, String state) {
         return SearchAttributes.newBuilder()
                 .set(RefundSearchAttributes.STATE, state)
-                .set(RefundSearchAttributes.SCOPE, key.scope().value());
+                .set(RefundSearchAttributes.CALLER, key.caller().value());
     }
 }

@@ -14,22 +14,22 @@ public interface RefundWorkflow {
 
     /** Processes the refund and returns how it ended. */
     @WorkflowMethod
-    RefundResult run(RefundOrder order);
+    RefundResult run(RefundRequest request);
 
     /**
      * Stores the refund request, or returns what is already stored. Sent as update-with-start, with a new update id
      * each time: for a known id Temporal returns its recorded result, although the database may have lost the refund
      * since.
      *
-     * @param order may differ from the request that started the run
+     * @param request may differ from the request that started the run
      */
-    @UpdateMethod(name = "accept", description = "Stores the order, or answers what was stored before.")
-    AcceptResult accept(RefundOrder order);
+    @UpdateMethod(name = "accept", description = "Stores the request, or answers what was stored before.")
+    AcceptResult accept(RefundRequest request);
 
     /**
      * Cancels the refund if no send has begun, with the same write as over HTTP. May be sent as update-with-start.
      *
-     * @param signature see {@link OrderSigner#signCancel}; null if unsigned
+     * @param signature see {@link RequestSigner#signCancel}; null if unsigned
      */
     @UpdateMethod(name = "cancel", description = "Takes the refund back if no send of it was ever begun.")
     CancelResult cancel(@Nullable String signature);

@@ -16,11 +16,11 @@ public interface StatusWorkflow {
 
     /**
      * Returns the body of {@code GET /v1/refunds/{key}}, or an empty text if there is no such refund, after
-     * {@link OrderSigner#encrypt}. Null if the request is malformed or its signature is wrong.
+     * {@link RequestSigner#encrypt}. Null if the request is malformed or its signature is wrong.
      */
     @WorkflowMethod
     @Nullable
-    String status(StatusOrder order);
+    String status(StatusRequest request);
 
     /** Reads refunds. Safe to retry. */
     @ActivityInterface
@@ -29,15 +29,15 @@ public interface StatusWorkflow {
         /** As {@link StatusWorkflow#status}. */
         @ActivityMethod(name = "status")
         @Nullable
-        String status(StatusOrder order);
+        String status(StatusRequest request);
 
         /**
-         * The refund's JSON, signed by {@link OrderSigner#signAnswer}. It is not encrypted, so it lacks reason and
+         * The refund's JSON, signed by {@link RequestSigner#signAnswer}. It is not encrypted, so it lacks reason and
          * metadata.
          */
         @ActivityMethod(name = "summary")
         @Nullable
-        String summary(StatusOrder order);
+        String summary(StatusRequest request);
     }
 
     /**
@@ -46,11 +46,11 @@ public interface StatusWorkflow {
      * @param nonce random, and new for each request
      * @param waitMs how long {@link AwaitWorkflow} waits, in milliseconds; more than a day counts as a day. Other
      *     readers ignore it
-     * @param signature see {@link OrderSigner#signStatus}
+     * @param signature see {@link RequestSigner#signStatus}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    record StatusOrder(
-            @Nullable String scope,
+    record StatusRequest(
+            @Nullable String caller,
             @Nullable String operationKey,
             @Nullable String nonce,
             long waitMs,

@@ -8,9 +8,9 @@ import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
-import dev.refundfence.refund.RefundRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusOrder;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
 import java.util.Map;
@@ -39,59 +39,59 @@ public final class TemporalRefundClient implements RefundClient {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 
     private final RefundRuns runs;
-    private final SignedOrders orders;
+    private final CallerRequests requests;
     private final Map<String, CompletableFuture<AcceptResult>> requestsInFlight = new ConcurrentHashMap<>();
 
     /** Creates a client with a time-out of one minute for each call. */
-    public TemporalRefundClient(WorkflowClient client, String scope, String secret) {
-        this(client, scope, secret, DEFAULT_TIMEOUT);
+    public TemporalRefundClient(WorkflowClient client, String caller, String secret) {
+        this(client, caller, secret, DEFAULT_TIMEOUT);
     }
 
     /**
      * Creates a client that signs every request.
      *
      * @param client of the refund workers' namespace
-     * @param scope the caller's name in the service's settings
-     * @param secret one of {@code refunds.clients.<scope>.secrets}; it is never sent
+     * @param caller the caller's name in the service's settings
+     * @param secret one of {@code refunds.callers.<caller>.secrets}; it is never sent
      * @param timeout for one call, retries included
-     * @throws IllegalArgumentException if the scope is malformed, or the secret has fewer than 32 bytes
+     * @throws IllegalArgumentException if the caller's name is malformed, or the secret has fewer than 32 bytes
      */
-    public TemporalRefundClient(WorkflowClient client, String scope, String secret, Duration timeout) {
+    public TemporalRefundClient(WorkflowClient client, String caller, String secret, Duration timeout) {
         this.runs = new RefundRuns(client, timeout);
-        this.orders = new SignedOrders(scope, secret);
+        this.requests = new CallerRequests(caller, secret);
     }
 
     @Override
     public Registration register(NewPayment payment) {
-        return orders.register(payment, runs::register);
+        return requests.register(payment, runs::register);
     }
 
     @Override
     public Acceptance request(NewRefund refund) {
-        return orders.request(refund, this::acceptOnce);
+        return requests.request(refund, this::acceptOnce);
     }
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusOrder question = orders.statusRequest(key, UUID.randomUUID().toString(), 0);
-        return orders.parseStatus(runs.status(question, orders.key(key)), answer -> orders.decrypt(answer, question));
+        StatusRequest question = requests.statusRequest(key, UUID.randomUUID().toString(), 0);
+        return requests.parseStatus(runs.status(question, requests.key(key)), answer -> requests.decrypt(answer, question));
     }
 
     /** Waits for the end of the refund's run, and starts one if it has none. */
     @Override
     public void awaitChange(String key, Duration waited, Duration atMost) {
-        runs.awaitEnd(orders.key(key), atMost);
+        runs.awaitEnd(requests.key(key), atMost);
     }
 
     @Override
     public Cancellation cancel(String key) {
-        return orders.cancel(key, runs::cancel);
+        return requests.cancel(key, runs::cancel);
     }
 
     // Temporal admits ten updates at a time for one run, so identical requests that overlap share one.
-    private AcceptResult acceptOnce(RefundOrder order, RefundRequest request) {
+    private AcceptResult acceptOnce(RefundRequest refundRequest, ValidRefundRequest request) {
         // The signature covers every field, so only identical requests have the same one.
-        String signature = Objects.requireNonNull(order.signature());
+        String signature = Objects.requireNonNull(refundRequest.signature());
         var own = new CompletableFuture<AcceptResult>();
         CompletableFuture<AcceptResult> first = requestsInFlight.putIfAbsent(signature, own);
         if (first != null) {
@@ -102,7 +102,7 @@ public final class TemporalRefundClient implements RefundClient {
             }
         }
         try {
-            AcceptResult result = runs.accept(order, RefundStarts.options(request));
+            AcceptResult result = runs.accept(refundRequest, RefundStarts.options(request));
             requestsInFlight.remove(signature);
             own.complete(result);
             return result;

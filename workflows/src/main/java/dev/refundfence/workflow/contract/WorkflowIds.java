@@ -2,8 +2,8 @@ package dev.refundfence.workflow.contract;
 
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.refund.PaymentRequest;
+import dev.refundfence.core.Caller;
+import dev.refundfence.refund.ValidPaymentRequest;
 import java.math.BigInteger;
 import java.util.UUID;
 
@@ -15,7 +15,7 @@ public final class WorkflowIds {
     private WorkflowIds() {}
 
     /**
-     * A refund's workflow id, {@code refund/<scope>/<operation key>}, where neither part can hold a slash. Temporal on
+     * A refund's workflow id, {@code refund/<caller>/<operation key>}, where neither part can hold a slash. Temporal on
      * MySQL ignores the case of ids, so a key with capitals is followed by {@code ~} and their positions as a
      * hexadecimal bit mask: {@code refund/shop/Order-7~1}.
      */
@@ -25,17 +25,17 @@ public final class WorkflowIds {
         for (int i = 0; i < text.length(); i++) {
             capitals = Character.isUpperCase(text.charAt(i)) ? capitals.setBit(i) : capitals;
         }
-        return PREFIX + key.scope() + "/" + text + (capitals.signum() == 0 ? "" : "~" + capitals.toString(16));
+        return PREFIX + key.caller() + "/" + text + (capitals.signum() == 0 ? "" : "~" + capitals.toString(16));
     }
 
     /** A new id for a registration's workflow. Its last part is random, so that every repeat reaches the database. */
-    public static String newForPayment(PaymentRequest payment) {
-        return "payment/" + payment.scope() + "/" + payment.paymentId() + "/" + UUID.randomUUID();
+    public static String newForPayment(ValidPaymentRequest payment) {
+        return "payment/" + payment.caller() + "/" + payment.paymentId() + "/" + UUID.randomUUID();
     }
 
     /** The id of the workflow that answers one status request. */
     static String forStatus(RefundKey key, String nonce) {
-        return "status/" + key.scope() + "/" + key.operationKey() + "/" + nonce;
+        return "status/" + key.caller() + "/" + key.operationKey() + "/" + nonce;
     }
 
     /** The refund of a workflow id. Throws {@link IllegalArgumentException} for any other id. */
@@ -44,6 +44,6 @@ public final class WorkflowIds {
         if (parts.length != 3 || !workflowId.startsWith(PREFIX)) {
             throw new IllegalArgumentException("not a refund's workflow id: " + workflowId);
         }
-        return new RefundKey(new Scope(parts[1]), new OperationKey(parts[2].replaceFirst("~[0-9a-f]+$", "")));
+        return new RefundKey(new Caller(parts[1]), new OperationKey(parts[2].replaceFirst("~[0-9a-f]+$", "")));
     }
 }

@@ -41,7 +41,7 @@ public class NexusRegistrationTest {
     @Service(name = "refunds")
     public interface Registering {
         @Operation
-        RegisterResult register(PaymentOrder order);
+        RegisterResult register(PaymentRequest request);
     }
 
     @ServiceImpl(service = Registering.class)
@@ -49,8 +49,8 @@ public class NexusRegistrationTest {
         private final AtomicInteger calls = new AtomicInteger();
 
         @OperationImpl
-        public OperationHandler<PaymentOrder, RegisterResult> register() {
-            return OperationHandler.sync((context, details, order) -> calls.incrementAndGet() <= 2
+        public OperationHandler<PaymentRequest, RegisterResult> register() {
+            return OperationHandler.sync((context, details, request) -> calls.incrementAndGet() <= 2
                     ? RegisterResult.refused(RefusalCode.PROVIDER_UNAVAILABLE, "stripe has not answered")
                     : RegisterResult.of(RegisterResult.REGISTERED));
         }

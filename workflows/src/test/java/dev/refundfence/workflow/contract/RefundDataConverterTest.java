@@ -7,7 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.CallReport;
@@ -69,7 +69,7 @@ class RefundDataConverterTest {
         return Stream.of(
                 FENCE,
                 FENCE.claimId(),
-                new RefundKey(new Scope("shop"), new OperationKey("order-1")),
+                new RefundKey(new Caller("shop"), new OperationKey("order-1")),
                 new AcceptAnswer.Accepted(STATUS, "key-1", Instant.parse("2026-11-30T12:00:00.123456Z")),
                 new AcceptAnswer.AlreadyAccepted(BARE),
                 new AcceptAnswer.Refused(RefusalCode.PAYMENT_UNKNOWN, "no such payment"),
@@ -136,8 +136,8 @@ class RefundDataConverterTest {
         DataConverter from = fromClient ? TEMPORALS : OURS;
         DataConverter to = fromClient ? OURS : TEMPORALS;
         Stream.of(
-                        RefundOrder.of("shop", "order-1", "pay-1", 1250, "EUR"),
-                        new RefundOrder(
+                        RefundRequest.of("shop", "order-1", "pay-1", 1250, "EUR"),
+                        new RefundRequest(
                                 "shop",
                                 "order-1",
                                 "pay-1",
@@ -150,11 +150,11 @@ class RefundDataConverterTest {
                                 null,
                                 null),
                         new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
-                        new StatusWorkflow.StatusOrder("shop", "order-1", "nonce", 0, "signature"),
+                        new StatusWorkflow.StatusRequest("shop", "order-1", "nonce", 0, "signature"),
                         new RefundResult("succeeded", "re_1", null),
                         new RefundView("ready", null, 3, null, "re_1"),
                         new CancelResult(CancelResult.IN_PROGRESS, null, 1500),
-                        new PaymentOrder("shop", "pay-1", "ledger", null, "wallet-1/debit-1", 5000, "EUR"),
+                        new PaymentRequest("shop", "pay-1", "ledger", null, "wallet-1/debit-1", 5000, "EUR"),
                         RegisterResult.refused(RefusalCode.PAYMENT_CONFLICT, "another payment"))
                 .forEach(value ->
                         assertThat(roundTrip(value, from, to, value.getClass())).isEqualTo(value));

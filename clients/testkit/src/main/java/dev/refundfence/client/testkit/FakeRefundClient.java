@@ -137,8 +137,8 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     @Override
-    public Acceptance request(NewRefund order) {
-        return call(() -> order.payment() == null ? acceptOnce(order) : registerAndAccept(order.payment(), order));
+    public Acceptance request(NewRefund request) {
+        return call(() -> request.payment() == null ? acceptOnce(request) : registerAndAccept(request.payment(), request));
     }
 
     @Override
@@ -216,9 +216,9 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     private static Refund succeeded(String paymentId, EarlierRefund earlier, String currency) {
-        var order = new NewRefund(
+        var request = new NewRefund(
                 Objects.requireNonNull(earlier.operationKey()), paymentId, new Money(earlier.amountMinor(), currency));
-        return new Refund(order, State.SUCCEEDED, order.amount(), earlier.providerRefundId(), null, null);
+        return new Refund(request, State.SUCCEEDED, request.amount(), earlier.providerRefundId(), null, null);
     }
 
     private boolean contradictsItsKey(Refund earlier) {
@@ -239,62 +239,62 @@ public final class FakeRefundClient implements RefundClient {
      * Registers the payment that the request carries, and accepts the refund. If the payment is already registered
      * under another id, that id is used, provided that one of the two ids is the provider's own.
      */
-    private Acceptance registerAndAccept(NewPayment payment, NewRefund order) {
+    private Acceptance registerAndAccept(NewPayment payment, NewRefund request) {
         String registeredId = registeredIdOf(payment);
         String id = registeredId != null && List.of(registeredId, payment.paymentId()).contains(payment.providerPaymentId())
                 ? registeredId
                 : payment.paymentId();
-        if (store(id, payment) instanceof Registration.Refused refused && !isStored(order, id)) {
+        if (store(id, payment) instanceof Registration.Refused refused && !isStored(request, id)) {
             return Acceptance.ofRefusal(refused.code(), "payment: " + refused.message());
         }
         return acceptOnce(
-                new NewRefund(order.key(), id, order.amount(), order.reason(), order.metadata(), order.bulk(), null));
+                new NewRefund(request.key(), id, request.amount(), request.reason(), request.metadata(), request.bulk(), null));
     }
 
-    private boolean isStored(NewRefund order, String paymentId) {
-        Refund stored = refunds.get(order.key());
-        return stored != null && stored.request().hasSamePaymentAndAmount(new NewRefund(order.key(), paymentId, order.amount()));
+    private boolean isStored(NewRefund request, String paymentId) {
+        Refund stored = refunds.get(request.key());
+        return stored != null && stored.request().hasSamePaymentAndAmount(new NewRefund(request.key(), paymentId, request.amount()));
     }
 
-    private Acceptance acceptOnce(NewRefund order) {
-        Refund stored = refunds.get(order.key());
+    private Acceptance acceptOnce(NewRefund request) {
+        Refund stored = refunds.get(request.key());
         if (stored == null) {
-            return accept(order);
+            return accept(request);
         }
-        return stored.request().hasSamePaymentAndAmount(order)
-                ? storedRefusals.getOrDefault(order.key(), new Acceptance.AlreadyAccepted())
+        return stored.request().hasSamePaymentAndAmount(request)
+                ? storedRefusals.getOrDefault(request.key(), new Acceptance.AlreadyAccepted())
                 : new Acceptance.Conflict("the key already names " + stored.request());
     }
 
-    private Acceptance accept(NewRefund order) {
-        Payment payment = payments.get(order.paymentId());
+    private Acceptance accept(NewRefund request) {
+        Payment payment = payments.get(request.paymentId());
         if (payment == null) {
             return Acceptance.ofRefusal("payment_unknown", "payment_id: register the payment first");
         }
-        if (!payment.captured().currency().equals(order.amount().currency())) {
+        if (!payment.captured().currency().equals(request.amount().currency())) {
             return Acceptance.ofRefusal(
                     "currency_mismatch",
                     "currency: the payment is in " + payment.captured().currency());
         }
-        if (disputed.contains(order.paymentId())) {
-            return storeRefusal(order, "payment_disputed", "payment_id: the payment is disputed");
+        if (disputed.contains(request.paymentId())) {
+            return storeRefusal(request, "payment_disputed", "payment_id: the payment is disputed");
         }
         Money captured = larger(
                 payment.captured(),
                 capturedAtProvider.getOrDefault(payment.registered().providerPaymentId(), payment.captured()));
-        if (order.amount().minor() > captured.minor() - payment.earlierMinor() - usedMinor(order.paymentId())) {
-            return storeRefusal(order, "exceeds_refundable", "amount_minor: more than is left of the payment");
+        if (request.amount().minor() > captured.minor() - payment.earlierMinor() - usedMinor(request.paymentId())) {
+            return storeRefusal(request, "exceeds_refundable", "amount_minor: more than is left of the payment");
         }
-        Refund ready = new Refund(order, State.READY, null, null, null, null);
-        refunds.put(order.key(), ready);
+        Refund ready = new Refund(request, State.READY, null, null, null, null);
+        refunds.put(request.key(), ready);
         sendIfReady(ready);
         return new Acceptance.Accepted();
     }
 
-    private Acceptance storeRefusal(NewRefund order, String code, String message) {
+    private Acceptance storeRefusal(NewRefund request, String code, String message) {
         Acceptance refusal = Acceptance.ofRefusal(code, message);
-        refunds.put(order.key(), new Refund(order, State.FAILED, null, null, code, null));
-        storedRefusals.put(order.key(), refusal);
+        refunds.put(request.key(), new Refund(request, State.FAILED, null, null, code, null));
+        storedRefusals.put(request.key(), refusal);
         return refusal;
     }
 

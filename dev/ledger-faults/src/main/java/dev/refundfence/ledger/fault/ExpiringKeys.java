@@ -67,7 +67,7 @@ class ExpiringKeys {
         return transactions.write(sql -> sql.update(WALLET_TX)
                         .set(WALLET_TX.TX_ID, renamed)
                         .set(WALLET_TX.RESPONSE, answer)
-                        .where(WALLET_TX.SCOPE.eq(key.scope()))
+                        .where(WALLET_TX.CALLER.eq(key.caller()))
                         .and(WALLET_TX.TX_ID.eq(key.txId()))
                         .and(WALLET_TX.STATUS.ne(Status.PENDING.name()))
                         .execute())

@@ -73,7 +73,7 @@ class FaultsController implements WebMvcConfigurer {
     @PostMapping("/status-changes")
     StatusChangeResponse changeStatus(HttpServletRequest request) {
         StatusChangeBody body = RequestReader.readBody(request, StatusChangeBody.class);
-        EntryKey refund = new EntryKey(body.scope(), body.txId());
+        EntryKey refund = new EntryKey(body.caller(), body.txId());
         ChangeResult changed = switch (body.change()) {
             case "ok" -> book.finish(refund, Ending.OK);
             case "failed" -> book.finish(refund, Ending.FAILED);
@@ -85,16 +85,16 @@ class FaultsController implements WebMvcConfigurer {
             case ChangeResult.NotApplied not -> new StatusChangeResponse(false, not.answer());
             case ChangeResult.NoSuchRefund none ->
                 throw new ProblemException(
-                        RequestProblem.NOT_FOUND, "the client " + body.scope() + " has no refund " + body.txId());
+                        RequestProblem.NOT_FOUND, "the caller " + body.caller() + " has no refund " + body.txId());
         };
     }
 
     /**
      * A request to change a refund's status now.
      *
-     * @param scope its client
+     * @param caller who booked it
      * @param txId its key
      * @param change {@code ok} or {@code failed} for one that is pending, {@code return} for one that is booked
      */
-    record StatusChangeBody(String scope, String txId, String change) {}
+    record StatusChangeBody(String caller, String txId, String change) {}
 }

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.fault;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.Execution;
-import dev.refundfence.ledger.book.Order;
+import dev.refundfence.ledger.book.EntryRequest;
 import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 /** Injects faults before a refund is executed. No transaction is open, so a delay blocks no other request. */
 @Component
 @Profile({"dev", "test"})
-class FaultyExecutions implements Function<Order, Execution> {
+class FaultyExecutions implements Function<EntryRequest, Execution> {
 
     private final FaultPlan plan;
     private final Book book;
@@ -32,11 +32,11 @@ class FaultyExecutions implements Function<Order, Execution> {
     }
 
     @Override
-    public Execution apply(Order order) {
-        return order instanceof Order.Refund refund ? injectIntoRefund(refund) : Execution.AT_ONCE;
+    public Execution apply(EntryRequest request) {
+        return request instanceof EntryRequest.Refund refund ? injectIntoRefund(refund) : Execution.AT_ONCE;
     }
 
-    private Execution injectIntoRefund(Order.Refund refund) {
+    private Execution injectIntoRefund(EntryRequest.Refund refund) {
         EntryKey key = refund.key();
         expiringKeys.expireIfDue(key);
         Target target = new Target(key.txId(), refund.refTx(), book.find(key).isPresent());

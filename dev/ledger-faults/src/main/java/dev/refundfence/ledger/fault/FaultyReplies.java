@@ -94,7 +94,7 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
 
     private EntryResult onLookUp(EntryResult answer, HttpServletRequest request) {
         if (plan.isHidden(answer.txId())) {
-            throw new ProblemException(RequestProblem.NOT_FOUND, "this client has no transaction " + answer.txId());
+            throw new ProblemException(RequestProblem.NOT_FOUND, "this caller has no transaction " + answer.txId());
         }
         Target target = new Target(answer.txId(), answer.refTx(), true);
         inject(Moment.LOOK_UP, target, request);

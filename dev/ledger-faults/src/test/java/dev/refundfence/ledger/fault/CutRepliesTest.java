@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.ledger.http.LedgerClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -102,7 +102,7 @@ class CutRepliesTest {
 
     /** Everything that comes back on a connection of its own until the ledger closes it. */
     private String rawRefund(String key) throws IOException {
-        String body = Caller.refundBody("pay-1", 100);
+        String body = LedgerClient.refundBody("pay-1", 100);
         String request = String.join(
                 "\r\n",
                 "POST /ledger/v1/refunds HTTP/1.1",

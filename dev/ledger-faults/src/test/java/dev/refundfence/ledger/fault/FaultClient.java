@@ -3,14 +3,14 @@ package dev.refundfence.ledger.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 
 /** A client of a ledger with fault injection. Its wallet had 1000, of which 500 are debited under {@code pay-1}. */
-record FaultClient(Caller caller) {
+record FaultClient(LedgerClient caller) {
 
     static FaultClient by(TestLedger ledger) {
-        FaultClient client = new FaultClient(Caller.withWallet(ledger, 1000));
+        FaultClient client = new FaultClient(LedgerClient.withWallet(ledger, 1000));
         client.plan("");
         client.caller.debit("pay-1", 500);
         return client;
@@ -57,7 +57,7 @@ record FaultClient(Caller caller) {
         return caller.post(
                 "/ledger/_faults/status-changes",
                 null,
-                "{\"scope\":\"" + caller.scope() + "\",\"tx_id\":\"" + key + "\",\"change\":\"" + change + "\"}");
+                "{\"caller\":\"" + caller.caller() + "\",\"tx_id\":\"" + key + "\",\"change\":\"" + change + "\"}");
     }
 
     /** How many refunds and how much, and how many came back, as {@code 2/200 -1}; of what the query names. */

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.services.DatabaseServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ class FaultsEndpointTest {
     @Test
     void without_a_profile_it_does_not_exist_and_nobody_but_this_machine_gets_in() {
         try (TestLedger ledger = TestLedger.start(DatabaseServer.shared().freshSchema())) {
-            Caller caller = Caller.fresh(ledger);
+            LedgerClient caller = LedgerClient.fresh(ledger);
             assertThat(caller.get("/ledger/_faults").code()).isEqualTo("not_found");
             assertThat(caller.put("/ledger/_faults", "{\"faults\":[]}").status())
                     .isEqualTo(404);
@@ -27,7 +27,7 @@ class FaultsEndpointTest {
 
     @Test
     void unknown_query_parameter_is_refused() {
-        Caller caller = Caller.fresh(DevLedger.RUNNING);
+        LedgerClient caller = LedgerClient.fresh(DevLedger.RUNNING);
         assertThat(caller.get("/ledger/_faults/movements?key=a&refTx=a").code()).isEqualTo("parameter_invalid");
     }
 }

@@ -3,8 +3,8 @@ package dev.refundfence.ledger.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import dev.refundfence.services.DatabaseServer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -141,7 +141,7 @@ class FaultyRepliesTest {
         client.plan("{'do':'hide','for_key':'refund-1'}");
         client.refund("refund-1");
         String path = "/ledger/v1/transactions/refund-1";
-        assertThat(Caller.send(client.caller().signed("HEAD", path, null, "")).status())
+        assertThat(LedgerClient.send(client.caller().signed("HEAD", path, null, "")).status())
                 .isEqualTo(404);
     }
 

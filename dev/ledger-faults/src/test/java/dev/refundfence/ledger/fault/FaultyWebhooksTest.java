@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller;
+import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.services.DatabaseServer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FaultyWebhooksTest {
 
-    // Each test has a client, a receiver and keys of its own: the fault of a key outlives its plan.
+    // Each test has a caller, a receiver and keys of its own: the fault of a key outlives its plan.
     private static final Map<String, Receiver> RECEIVERS = new HashMap<>();
 
     private static TestLedger ledger;
@@ -32,12 +32,12 @@ class FaultyWebhooksTest {
     @BeforeAll
     static void start() throws IOException {
         List<String> settings = new ArrayList<>(List.of("--spring.profiles.active=test"));
-        for (String scope : List.of("first", "never", "twice", "late")) {
+        for (String caller : List.of("first", "never", "twice", "late")) {
             Receiver opened = Receiver.open();
-            RECEIVERS.put(scope, opened);
-            settings.add("--ledger.clients." + scope + ".secrets=" + TestLedger.SECRET);
-            settings.add("--ledger.clients." + scope + ".webhook.url=" + opened.address());
-            settings.add("--ledger.clients." + scope + ".webhook.secret=" + Receiver.SECRET);
+            RECEIVERS.put(caller, opened);
+            settings.add("--ledger.callers." + caller + ".secrets=" + TestLedger.SECRET);
+            settings.add("--ledger.callers." + caller + ".webhook.url=" + opened.address());
+            settings.add("--ledger.callers." + caller + ".webhook.secret=" + Receiver.SECRET);
         }
         ledger = TestLedger.start(DatabaseServer.shared().freshSchema(), settings.toArray(String[]::new));
     }
@@ -86,9 +86,9 @@ class FaultyWebhooksTest {
         assertThat(told()).containsExactly("late-2", "late-1");
     }
 
-    private void callAs(String scope) {
-        receiver = RECEIVERS.get(scope);
-        client = new FaultClient(new Caller(ledger, scope));
+    private void callAs(String caller) {
+        receiver = RECEIVERS.get(caller);
+        client = new FaultClient(new LedgerClient(ledger, caller));
         client.caller().open("w", 1000);
         client.caller().debit("pay-1", 500);
     }

@@ -3,7 +3,7 @@ package dev.refundfence.ledger.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.ledger.TestLedger;
-import dev.refundfence.ledger.http.Caller.Reply;
+import dev.refundfence.ledger.http.LedgerClient.Reply;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -44,7 +44,7 @@ class LongWorkTest {
 
     @Test
     void pending_refund_ends_by_itself_after_its_time() {
-        String key = client.caller().scope();
+        String key = client.caller().caller();
         client.plan("{'do':'pend','for_key':'refund-1','ms':1},{'do':'pend','for_key':'" + key
                 + "','ms':1,'end':'failed'}");
         client.refund("refund-1");
@@ -64,8 +64,8 @@ class LongWorkTest {
 
     @Test
     void bounce_takes_the_money_back_after_it_was_told_as_booked_and_both_ways_are_counted() {
-        client.plan("{'do':'return','for_key':'" + client.caller().scope() + "','ms':1}");
-        String key = client.caller().scope();
+        client.plan("{'do':'return','for_key':'" + client.caller().caller() + "','ms':1}");
+        String key = client.caller().caller();
         assertThat(client.refund(key).text("status")).isEqualTo("OK");
         awaitStatus(key, "RETURNED");
         assertThat(client.balance()).isEqualTo(500);
@@ -74,7 +74,7 @@ class LongWorkTest {
 
     @Test
     void forgotten_key_is_executed_again_and_both_movements_are_counted() {
-        String key = client.caller().scope();
+        String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         assertThat(client.refund(key).body().path("replayed").asBoolean()).isFalse();
         assertThat(client.refund(key).body().path("replayed").asBoolean()).isFalse();
@@ -86,7 +86,7 @@ class LongWorkTest {
 
     @Test
     void forgotten_refund_stands_in_the_list_under_a_name_that_nobody_asked_for() {
-        String key = client.caller().scope();
+        String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
         client.refund(key);
@@ -111,7 +111,7 @@ class LongWorkTest {
 
     @Test
     void forgotten_key_that_comes_many_times_at_once_is_executed_once_more_and_no_oftener() {
-        String key = client.caller().scope();
+        String key = client.caller().caller();
         client.plan("{'do':'forget_key','for_key':'" + key + "','times':1}");
         client.refund(key);
         List<CompletableFuture<Reply>> all = IntStream.range(0, 8)
@@ -131,7 +131,7 @@ class LongWorkTest {
 
     @Test
     void movements_of_a_key_are_not_those_of_a_forgotten_one_that_begins_like_it() {
-        String key = client.caller().scope();
+        String key = client.caller().caller();
         String far = key + "x".repeat(100);
         client.plan("{'do':'forget_key','for_ref_tx':'pay-1'}");
         Stream.of(key, key + ":2", far + "1", far + "2").forEach(each -> {

@@ -2,7 +2,7 @@ package dev.refundfence.provider.adyen;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderOutcome;
@@ -61,17 +61,17 @@ final class AdyenGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Adyen cannot express. */
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         return body(send, RefundLabels.of(send, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder send, String stored) {
+    public boolean isRequestFor(SendRequest send, String stored) {
         return RefundLabels.underAnySettings(send)
                 .anyMatch(labels -> body(send, labels).equals(stored));
     }
 
-    private String body(CallOrder send, RefundLabels labels) {
+    private String body(SendRequest send, RefundLabels labels) {
         requirePaymentId(send.providerPaymentId());
         String key = send.providerKey().value();
         String reason = labels.reason().toUpperCase(Locale.ROOT).replace('_', ' ');
@@ -85,7 +85,7 @@ final class AdyenGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         requirePaymentId(send.providerPaymentId());
         String body = storedRequest(send);
         HttpRequest.Builder post = settings.request("/v72/payments/" + send.providerPaymentId() + "/refunds")
@@ -106,7 +106,7 @@ final class AdyenGateway extends HttpGateway {
         return key.matches("[a-z2-7]{" + ProviderKey.MAX_LENGTH + "}") ? key : null;
     }
 
-    private static ProviderResult read(CallOrder send, Replied reply) {
+    private static ProviderResult read(SendRequest send, Replied reply) {
         Json body = Json.parse(reply.body());
         String evidence = body.extract(
                 "status",

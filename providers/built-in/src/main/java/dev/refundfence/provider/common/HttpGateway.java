@@ -1,6 +1,6 @@
 package dev.refundfence.provider.common;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
@@ -32,7 +32,7 @@ public abstract class HttpGateway implements ProviderGateway {
         return settings.account();
     }
 
-    protected static String storedRequest(CallOrder send) {
+    protected static String storedRequest(SendRequest send) {
         return Objects.requireNonNull(send.sentRequest(), "sent_request must be stored before a send");
     }
 }

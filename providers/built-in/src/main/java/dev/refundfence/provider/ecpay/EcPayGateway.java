@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ecpay;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -49,7 +49,7 @@ final class EcPayGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         EcPayTrade trade = EcPayTrade.of(send.providerPaymentId());
         return EcPayForm.text(Map.of(
                 "Action", "R",
@@ -59,7 +59,7 @@ final class EcPayGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         String stored = storedRequest(send);
         EcPayTrade trade = EcPayTrade.of(send.providerPaymentId());
         return EcPayReplies.sendResult(

@@ -54,8 +54,8 @@ public final class LedgerContract {
     private static final Duration UNKNOWN_FOR = Duration.ofDays(1);
     private static final Duration PENDING_FOR = Duration.ofDays(1);
 
-    // What one small database can book without queueing, with room for other clients.
-    private static final double CALLS_PER_SECOND = 100;
+    // What one small database can book without queueing, with room for other callers.
+    private static final double REQUESTS_PER_SECOND = 100;
 
     // Webhooks are signed, but only hints, because a look-up is cheap. A booked refund may be returned at any time.
     // Amounts follow ISO 4217.
@@ -67,6 +67,6 @@ public final class LedgerContract {
             .with(KEY)
             .with(LOOKUP)
             .with(new TimeLimits(MAX_IN_FLIGHT, POLLING, POLLING_WITH_WEBHOOKS, PENDING_FOR, UNKNOWN_FOR))
-            .with(new HttpLimits(CONNECT_TIMEOUT, READ_TIMEOUT, CALLS_PER_SECOND))
+            .with(new HttpLimits(CONNECT_TIMEOUT, READ_TIMEOUT, REQUESTS_PER_SECOND))
             .with(TERMS);
 }

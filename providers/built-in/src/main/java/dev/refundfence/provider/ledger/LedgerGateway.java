@@ -3,7 +3,7 @@ package dev.refundfence.provider.ledger;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentQuery;
@@ -55,7 +55,7 @@ public final class LedgerGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id; see {@link LedgerPayment}. */
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         LedgerPayment payment = LedgerPayment.of(send.providerPaymentId());
         // Fields keep their insertion order, so the same refund gives the same bytes.
         return JsonNodeFactory.instance
@@ -68,7 +68,7 @@ public final class LedgerGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         byte[] body = storedRequest(send).getBytes(StandardCharsets.UTF_8);
         URI refunds = url("refunds");
         String key = send.providerKey().value();
@@ -79,7 +79,7 @@ public final class LedgerGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, LookupWay way) {
+    public ProviderResult lookUp(SendRequest send, LookupWay way) {
         return switch (way) {
             case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
             // Our key is the ledger's own id of the entry.

@@ -1,6 +1,6 @@
 package dev.refundfence.provider.ledger;
 
-import dev.refundfence.core.Scope;
+import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookReader;
@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ledger as a provider. Its own settings are {@code client} and {@code secret}. The ledger scopes keys by client, so another address
- * or client is another account: a refund sent to one cannot be looked up at the other.
+ * The ledger as a provider. Its own settings are {@code caller} and {@code secret}. The ledger keeps each caller's keys apart, so another address
+ * or caller is another account: a refund sent to one cannot be looked up at the other.
  */
 public final class LedgerProvider extends BuiltInProvider {
 
@@ -29,15 +29,15 @@ public final class LedgerProvider extends BuiltInProvider {
             errors.add("secret must be the secret shared with the provider, of at least " + SigningSecret.MIN_BYTES
                     + " bytes; make one with: openssl rand -hex 32");
         }
-        if (!Scope.isValid(client(settings))) {
-            errors.add("client must be 1 to 64 characters of a-z 0-9 -");
+        if (!Caller.isValid(caller(settings))) {
+            errors.add("caller must be 1 to 64 characters of a-z 0-9 -");
         }
         return errors;
     }
 
     @Override
     public ProviderGateway open(ProviderSettings settings) {
-        return new LedgerGateway(settings, new Signer(client(settings), SigningSecret.of(settings.get("secret"))));
+        return new LedgerGateway(settings, new Signer(caller(settings), SigningSecret.of(settings.get("secret"))));
     }
 
     @Override
@@ -45,7 +45,7 @@ public final class LedgerProvider extends BuiltInProvider {
         return new LedgerWebhooks(settings.webhookSecrets());
     }
 
-    private static String client(ProviderSettings settings) {
-        return settings.get("client").isEmpty() ? "refunds" : settings.get("client");
+    private static String caller(ProviderSettings settings) {
+        return settings.get("caller").isEmpty() ? "refunds" : settings.get("caller");
     }
 }

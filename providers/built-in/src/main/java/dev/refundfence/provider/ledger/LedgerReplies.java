@@ -3,7 +3,7 @@ package dev.refundfence.provider.ledger;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.RefundListSearch;
@@ -66,24 +66,24 @@ final class LedgerReplies {
     private static final Set<String> REJECTED_UNPROCESSED =
             Set.of("signature_missing", "signature_invalid", "signature_expired", "rate_limited");
 
-    private final CallOrder send;
+    private final SendRequest send;
     private final NextAction action;
 
-    private LedgerReplies(CallOrder send, NextAction action) {
+    private LedgerReplies(SendRequest send, NextAction action) {
         this.send = send;
         this.action = action;
     }
 
-    static ProviderResult sendResult(CallOrder send, HttpResult http) {
+    static ProviderResult sendResult(SendRequest send, HttpResult http) {
         return new LedgerReplies(send, NextAction.SEND).read(http);
     }
 
-    static ProviderResult lookUpResult(CallOrder send, HttpResult http) {
+    static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
         return new LedgerReplies(send, NextAction.RECONCILE).read(http);
     }
 
     /** A webhook or a list item is interpreted like the reply to a look-up. */
-    static ProviderOutcome toEvent(CallOrder send, LedgerBody event) {
+    static ProviderOutcome toEvent(SendRequest send, LedgerBody event) {
         return new LedgerReplies(send, NextAction.RECONCILE).entryOutcome(event);
     }
 
@@ -157,12 +157,12 @@ final class LedgerReplies {
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a cursor, or the first page. */
-    static ProviderResult fromList(CallOrder send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult fromList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
                 send, maxRequests, fetch, body -> page(send, LedgerBody.parse(body)), http -> lookUpResult(send, http));
     }
 
-    private static RefundListSearch.Page page(CallOrder send, LedgerBody body) {
+    private static RefundListSearch.Page page(SendRequest send, LedgerBody body) {
         List<LedgerBody> items = body.items();
         if (items == null) {
             return RefundListSearch.Page.unreadable(body.reply(200));

@@ -2,7 +2,7 @@ package dev.refundfence.provider.linepay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
@@ -42,13 +42,13 @@ final class LinePayGateway extends HttpGateway {
 
     // A request without the amount would refund all that is left.
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         requirePaymentId(send.providerPaymentId());
         return "{\"refundAmount\":" + WholeDollars.toDollars(send.amount()) + "}";
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         String body = storedRequest(send);
         requirePaymentId(send.providerPaymentId());
         String path = PAYMENTS + "/" + send.providerPaymentId() + "/refund";

@@ -5,7 +5,7 @@ import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
@@ -55,17 +55,17 @@ final class MollieGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         return body(send, RefundLabels.of(send, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder send, String stored) {
+    public boolean isRequestFor(SendRequest send, String stored) {
         return RefundLabels.underAnySettings(send)
                 .anyMatch(labels -> body(send, labels).equals(stored));
     }
 
-    private String body(CallOrder send, RefundLabels labels) {
+    private String body(SendRequest send, RefundLabels labels) {
         requirePaymentId(send.providerPaymentId());
         Money amount = send.amount();
         String orderNumber = labels.orderNumber(LONGEST_ORDER_NUMBER);
@@ -83,7 +83,7 @@ final class MollieGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         String body = storedRequest(send);
         HttpRequest.Builder post = request(payment(send.providerPaymentId()) + "/refunds")
                 .header("Content-Type", "application/json")
@@ -92,7 +92,7 @@ final class MollieGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, LookupWay way) {
+    public ProviderResult lookUp(SendRequest send, LookupWay way) {
         String payment = payment(send.providerPaymentId());
         if (way != LookupWay.PROVIDER_ID) {
             return RefundListSearch.search(

@@ -1,6 +1,6 @@
 package dev.refundfence.provider.mollie;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
@@ -38,7 +38,7 @@ final class MollieReplies {
 
     private MollieReplies() {}
 
-    static ProviderResult sendResult(CallOrder send, HttpResult http) {
+    static ProviderResult sendResult(SendRequest send, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
             Json body = Json.parse(reply.body());
             String detail = body.string("detail");
@@ -77,7 +77,7 @@ final class MollieReplies {
                 : ReviewReason.REFUSAL_UNCLEAR;
     }
 
-    static ProviderResult lookUpResult(CallOrder send, HttpResult http) {
+    static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
             MollieRefund refund =
                     reply.status() == 200 || reply.status() == 201 ? MollieRefund.parse(Json.parse(reply.body())) : null;
@@ -89,7 +89,7 @@ final class MollieReplies {
      * A 404 is "not found" and not a failure. A cancelled refund used to give a 404, but so does an API key of another
      * profile.
      */
-    static ProviderResult lookUpByIdResult(CallOrder send, HttpResult http) {
+    static ProviderResult lookUpByIdResult(SendRequest send, HttpResult http) {
         return http instanceof Replied reply && mollieErrorStatus(reply) == 404
                 ? error(new NotFound("by its id"), reply, null)
                 : lookUpResult(send, http);
@@ -115,7 +115,7 @@ final class MollieReplies {
         });
     }
 
-    static RefundListSearch.Page page(CallOrder send, String text) {
+    static RefundListSearch.Page page(SendRequest send, String text) {
         Json body = Json.parse(text);
         List<MollieRefund> refunds = MollieRefund.onPage(body);
         var reply = new Reply("listed", null, body.extract("count"));

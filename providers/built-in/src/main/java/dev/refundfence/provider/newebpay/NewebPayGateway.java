@@ -1,7 +1,7 @@
 package dev.refundfence.provider.newebpay;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderSettings;
@@ -35,7 +35,7 @@ final class NewebPayGateway extends HttpGateway {
     }
 
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         NewebPayTrade trade = trade(send.providerPaymentId());
         // CloseType 2 refunds. CloseType 1 would capture the payment.
         return "Amt=%s&MerchantOrderNo=%s&TradeNo=%s&IndexType=1&CloseType=2"
@@ -43,12 +43,12 @@ final class NewebPayGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         return send(send, SendContext.now());
     }
 
     @Override
-    public ProviderResult send(CallOrder send, SendContext sending) {
+    public ProviderResult send(SendRequest send, SendContext sending) {
         String stored = storedRequest(send);
         NewebPayTrade trade = trade(send.providerPaymentId());
         String form = "RespondType=JSON&Version=1.1&" + stored + "&TimeStamp="

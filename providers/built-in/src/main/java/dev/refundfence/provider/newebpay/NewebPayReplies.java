@@ -31,7 +31,7 @@ final class NewebPayReplies {
 
     private NewebPayReplies() {}
 
-    static ProviderResult sendResult(NewebPayTrade trade, Money ordered, HttpResult http) {
+    static ProviderResult sendResult(NewebPayTrade trade, Money requested, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
             Json body = Json.parse(reply.body());
             String code = body.string("Status");
@@ -44,7 +44,7 @@ final class NewebPayReplies {
             String evidence = body.extract("Status", "Result.Amt", "Result.MerchantOrderNo", "Result.TradeNo");
             if (code.equals(SUCCESS)) {
                 Money amount = WholeDollars.parse(result.scalar("Amt"));
-                return new ProviderResult(accepted(trade, result, ordered, amount), new Reply(code, amount, evidence));
+                return new ProviderResult(accepted(trade, result, requested, amount), new Reply(code, amount, evidence));
             }
             return new ProviderResult(
                             trade.isContradictedBy(result)
@@ -68,14 +68,14 @@ final class NewebPayReplies {
         }
     }
 
-    private static ProviderOutcome accepted(NewebPayTrade trade, Json result, Money ordered, @Nullable Money amount) {
+    private static ProviderOutcome accepted(NewebPayTrade trade, Json result, Money requested, @Nullable Money amount) {
         if (trade.isContradictedBy(result)) {
             return new Mismatch("another payment");
         }
         if (amount == null || !trade.isNamedIn(result)) {
             return UNREADABLE;
         }
-        return amount.equals(ordered)
+        return amount.equals(requested)
                 ? new Pending(null, "queued for NewebPay's next batch")
                 : new Mismatch("amount " + amount);
     }

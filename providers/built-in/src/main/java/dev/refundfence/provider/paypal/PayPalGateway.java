@@ -1,7 +1,7 @@
 package dev.refundfence.provider.paypal;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
@@ -56,17 +56,17 @@ final class PayPalGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that PayPal cannot express. */
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         return body(send, RefundLabels.of(send, settings));
     }
 
     @Override
-    public boolean isRequestFor(CallOrder send, String stored) {
+    public boolean isRequestFor(SendRequest send, String stored) {
         return RefundLabels.underAnySettings(send)
                 .anyMatch(labels -> body(send, labels).equals(stored));
     }
 
-    private String body(CallOrder send, RefundLabels labels) {
+    private String body(SendRequest send, RefundLabels labels) {
         requirePaymentId(send.providerPaymentId());
         String currency = send.amount().currency();
         BigDecimal major = BigDecimal.valueOf(send.amount().minor(), Money.decimals(currency));
@@ -91,7 +91,7 @@ final class PayPalGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         HttpRequest.Builder post = settings.request(capture(send.providerPaymentId()) + "/refund")
                 .header("PayPal-Request-Id", send.providerKey().value())
                 // Without this header, PayPal's reply has no amount.
@@ -101,7 +101,7 @@ final class PayPalGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, LookupWay way) {
+    public ProviderResult lookUp(SendRequest send, LookupWay way) {
         if (way != LookupWay.PROVIDER_ID) {
             return lookUpInOrder(send);
         }
@@ -162,7 +162,7 @@ final class PayPalGateway extends HttpGateway {
      * Looks our refund up in the PayPal order of its capture, because only an order lists refunds. That is not always
      * possible: a subscription's capture has no order, and PayPal forgets old orders.
      */
-    private ProviderResult lookUpInOrder(CallOrder send) {
+    private ProviderResult lookUpInOrder(SendRequest send) {
         Function<HttpResult, ProviderResult> onError = http -> ProviderResult.fromHttp(http, PayPalReplies::withoutRefund);
         HttpResult http = api.get(capture(send.providerPaymentId()));
         Json capture = Json.parse(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
@@ -185,7 +185,7 @@ final class PayPalGateway extends HttpGateway {
                 new Reply("no_order", null, capture.extract("id", "status")));
     }
 
-    private static RefundListSearch.Page page(CallOrder send, Json body) {
+    private static RefundListSearch.Page page(SendRequest send, Json body) {
         List<PayPalRefund> refunds = PayPalRefund.inOrder(body, send.providerPaymentId(), send.providerKey());
         var reply = new Reply("listed", null, body.extract("id", "status"));
         return refunds == null

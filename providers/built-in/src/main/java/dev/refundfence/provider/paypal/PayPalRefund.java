@@ -2,7 +2,7 @@ package dev.refundfence.provider.paypal;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
@@ -157,7 +157,7 @@ record PayPalRefund(
     }
 
     /** This refund as the reply to a send or a look-up of our refund. */
-    ProviderResult toResult(CallOrder send) {
+    ProviderResult toResult(SendRequest send) {
         ProviderResult result = parsed.toResult(send, evidence);
         return result.outcome().namedRefundId() == null
                 ? result

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.paypal;
 
 import dev.refundfence.core.Truncate;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
@@ -49,7 +49,7 @@ final class PayPalReplies {
 
     private PayPalReplies() {}
 
-    static ProviderResult sendResult(CallOrder send, HttpResult http) {
+    static ProviderResult sendResult(SendRequest send, HttpResult http) {
         if (http instanceof Replied reply && Set.of(400, 403, 404, 422).contains(reply.status())) {
             List<String> issues = issues(reply);
             // The reply is a refusal only if we know every issue in it. An unknown one, such as DUPLICATE_INVOICE_ID,
@@ -73,7 +73,7 @@ final class PayPalReplies {
      * Interprets a reply that is no known refusal. PayPal may omit the link to the capture, which is then the one in
      * our request. It may omit the amount too, and the refund is then pending until a look-up shows it.
      */
-    private static ProviderResult accepted(CallOrder send, Replied reply) {
+    private static ProviderResult accepted(SendRequest send, Replied reply) {
         PayPalRefund refund = refund(reply, send.providerPaymentId());
         if (refund != null) {
             return refund.toResult(send);
@@ -91,7 +91,7 @@ final class PayPalReplies {
                 : withoutRefund(reply);
     }
 
-    static ProviderResult lookUpResult(CallOrder send, HttpResult http) {
+    static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
             // A refund without a link to its capture is assumed to be of our payment only if it has our key. Its id
             // does not prove that, because an operator may have typed it.

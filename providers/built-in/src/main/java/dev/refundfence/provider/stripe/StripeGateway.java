@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -52,26 +52,26 @@ final class StripeGateway extends HttpGateway {
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         return render(send, PaymentRead.NOT_READ);
     }
 
     @Override
-    public String render(CallOrder send, PaymentRead read) {
+    public String render(SendRequest send, PaymentRead read) {
         Split split = read instanceof PaymentRead.Described shown ? shown.split() : Split.NONE;
         return StripeRequest.of(send, RefundLabels.of(send, settings), ConnectSettings.takenBack(settings, split))
                 .toString();
     }
 
     @Override
-    public boolean isRequestFor(CallOrder send, String stored) {
+    public boolean isRequestFor(SendRequest send, String stored) {
         return RefundLabels.underAnySettings(send)
                 .flatMap(labels -> Stream.of(Split.values()).map(split -> StripeRequest.of(send, labels, split)))
                 .anyMatch(request -> request.hasSameParameters(stored));
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         StripeRequest stored = StripeRequest.parse(storedRequest(send));
         HttpRequest.Builder post = request(REFUNDS, stored.version())
                 .header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8")
@@ -81,7 +81,7 @@ final class StripeGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult lookUp(CallOrder send, LookupWay way) {
+    public ProviderResult lookUp(SendRequest send, LookupWay way) {
         return switch (way) {
             case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
             case PROVIDER_ID -> {

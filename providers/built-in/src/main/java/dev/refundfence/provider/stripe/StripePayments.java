@@ -5,7 +5,7 @@ import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.NeverSent;
@@ -139,7 +139,7 @@ final class StripePayments {
      * Looks our refund up in the payment's list. If {@code maxRequests} leaves room, a further request checks whether
      * the oldest entry is a released rest, which is then not reported as a refund.
      */
-    static ProviderResult lookUp(CallOrder send, int maxRequests, Function<String, HttpResult> get) {
+    static ProviderResult lookUp(SendRequest send, int maxRequests, Function<String, HttpResult> get) {
         List<HttpResult> replies = new ArrayList<>();
         Function<String, HttpResult> limited = path -> {
             if (replies.size() == maxRequests) {

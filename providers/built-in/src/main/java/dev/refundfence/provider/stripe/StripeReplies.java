@@ -3,7 +3,7 @@ package dev.refundfence.provider.stripe;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.RefundListSearch;
@@ -55,19 +55,19 @@ final class StripeReplies {
 
     private static final String LISTED = "listed";
 
-    private final CallOrder send;
+    private final SendRequest send;
     private final NextAction action;
 
-    private StripeReplies(CallOrder send, NextAction action) {
+    private StripeReplies(SendRequest send, NextAction action) {
         this.send = send;
         this.action = action;
     }
 
-    static ProviderResult sendResult(CallOrder send, HttpResult http) {
+    static ProviderResult sendResult(SendRequest send, HttpResult http) {
         return new StripeReplies(send, NextAction.SEND).read(http);
     }
 
-    static ProviderResult lookUpResult(CallOrder send, HttpResult http) {
+    static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
         return new StripeReplies(send, NextAction.RECONCILE).read(http);
     }
 
@@ -113,12 +113,12 @@ final class StripeReplies {
     }
 
     /** Looks the refund up in a list. {@code fetch} requests the page after a refund id, or the first page. */
-    static ProviderResult fromList(CallOrder send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
+    static ProviderResult fromList(SendRequest send, int maxRequests, Function<Optional<String>, HttpResult> fetch) {
         return RefundListSearch.search(
                 send, maxRequests, fetch, body -> page(send, StripeBody.parse(body)), http -> lookUpResult(send, http));
     }
 
-    private static RefundListSearch.Page page(CallOrder send, StripeBody body) {
+    private static RefundListSearch.Page page(SendRequest send, StripeBody body) {
         List<StripeBody> items = body.items();
         if (items == null) {
             return RefundListSearch.Page.unreadable(body.reply(LISTED));

@@ -1,6 +1,6 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.RefundLabels;
 import java.net.URLEncoder;
@@ -44,7 +44,7 @@ record StripeRequest(String version, String form) {
             Pattern.compile(VERSION + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + END_OF_HEAD + "(.*)");
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
-    static StripeRequest of(CallOrder send, RefundLabels labels, Split takenBack) {
+    static StripeRequest of(SendRequest send, RefundLabels labels, Split takenBack) {
         requirePaymentId(send.providerPaymentId());
         String form = Stream.of(
                         parameter("amount", Long.toString(StripeAmounts.toWire(send.amount()))),

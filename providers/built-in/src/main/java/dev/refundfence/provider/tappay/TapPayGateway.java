@@ -3,7 +3,7 @@ package dev.refundfence.provider.tappay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
@@ -42,19 +42,19 @@ final class TapPayGateway extends HttpGateway {
 
     // A request without the amount would refund the whole payment.
     @Override
-    public String render(CallOrder send) {
+    public String render(SendRequest send) {
         requirePaymentId(send.providerPaymentId());
         return "{\"rec_trade_id\":%s,\"amount\":%s}"
                 .formatted(Json.quoted(send.providerPaymentId()), WholeDollars.toDollars(send.amount()));
     }
 
     @Override
-    public ProviderResult send(CallOrder send) {
+    public ProviderResult send(SendRequest send) {
         return send(send, SendContext.now());
     }
 
     @Override
-    public ProviderResult send(CallOrder send, SendContext sending) {
+    public ProviderResult send(SendRequest send, SendContext sending) {
         String stored = storedRequest(send);
         String body = prependField("bank_refund_id", bankRefundId(send.providerKey(), sending.earlierRefusals()), stored);
         return ProviderResult.fromHttp(post("/tpc/transaction/refund", body), reply -> TapPayReplies.sendResult(send, reply));

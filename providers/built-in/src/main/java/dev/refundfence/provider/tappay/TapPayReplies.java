@@ -1,7 +1,7 @@
 package dev.refundfence.provider.tappay;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -37,7 +37,7 @@ final class TapPayReplies {
         return CODE.matcher(code).matches() ? code : "";
     }
 
-    static ProviderResult sendResult(CallOrder send, Replied reply) {
+    static ProviderResult sendResult(SendRequest send, Replied reply) {
         Json body = Json.parse(reply.body());
         String evidence =
                 body.extract("status", "refund_id", "refund_amount", "currency", "is_captured", "bank_result_code");
@@ -65,7 +65,7 @@ final class TapPayReplies {
                 : new NotSent("the payment could not be read: " + (code.isEmpty() ? UNREADABLE : "code_" + code));
     }
 
-    private static ProviderResult accepted(CallOrder send, Json body, String evidence) {
+    private static ProviderResult accepted(SendRequest send, Json body, String evidence) {
         String id = body.string("refund_id");
         Money amount = WholeDollars.parse(body.scalar("refund_amount"));
         // The reply may lack a currency. TWD is then assumed, because the read before the send has checked the

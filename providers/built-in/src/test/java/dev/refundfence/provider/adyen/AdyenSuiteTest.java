@@ -5,7 +5,7 @@ import static dev.refundfence.provider.testkit.RawServer.answering;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import dev.refundfence.standin.StandInAdyen;
+import dev.refundfence.fake.FakeAdyen;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -19,11 +19,11 @@ class AdyenSuiteTest extends ProviderSuite {
 
     private static final String PAYMENT = "P000000000000001";
 
-    private static StandInAdyen adyen;
+    private static FakeAdyen adyen;
 
     @BeforeAll
     static void start() throws IOException {
-        adyen = new StandInAdyen();
+        adyen = new FakeAdyen();
     }
 
     @AfterAll
@@ -102,7 +102,7 @@ class AdyenSuiteTest extends ProviderSuite {
     }
 
     private String[] fields(RefundCase reported) {
-        String done = "R000000000000001," + PAYMENT + ",ShopECOM," + order().providerKey() + ",1500,EUR,REFUND,true";
+        String done = "R000000000000001," + PAYMENT + ",ShopECOM," + sendRequest().providerKey() + ",1500,EUR,REFUND,true";
         String fields = switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("REFUND", "POSTPONED_REFUND");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderEvent;
@@ -21,7 +21,7 @@ import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookMessage.Ignored;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandInAdyen;
+import dev.refundfence.fake.FakeAdyen;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -31,18 +31,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What only Adyen has, against its stand-in. */
+/** What only Adyen has, against its fake. */
 class AdyenTest {
 
     private static final String PAYMENT = "P000000000000001";
     private static final Money TEN = new Money(1_000, "EUR");
 
-    private static StandInAdyen adyen;
+    private static FakeAdyen adyen;
     private static TestAccount account;
 
     @BeforeAll
     static void start() throws IOException {
-        adyen = new StandInAdyen();
+        adyen = new FakeAdyen();
         account = new TestAccount(new AdyenProvider(), adyen.address(), adyen.settings());
     }
 
@@ -52,15 +52,15 @@ class AdyenTest {
     }
 
     @Test
-    void every_currency_arrives_and_comes_back_as_ordered() {
+    void every_currency_arrives_and_comes_back_as_requested() {
         for (String currency : TestAccount.currencies()) {
             String payment = "0000000000000" + currency;
             adyen.capture(payment, 100_000, currency);
-            CallOrder order = account.order(payment, new Money(1_200, currency));
+            SendRequest send = account.sendRequest(payment, new Money(1_200, currency));
 
-            assertThat(account.gateway().send(order).outcome()).isInstanceOf(Pending.class);
+            assertThat(account.gateway().send(send).outcome()).isInstanceOf(Pending.class);
             assertThat(adyen.moved(payment)).containsExactly(1_200L);
-            assertThat(event(adyen.events().getLast()).outcomeFor().apply(order)).isInstanceOf(Succeeded.class);
+            assertThat(event(adyen.events().getLast()).outcomeFor().apply(send)).isInstanceOf(Succeeded.class);
         }
     }
 
@@ -96,7 +96,7 @@ class AdyenTest {
         try (var server = new RawServer(answering(status, body, "transient-error: " + isTransient))) {
             var scripted = new TestAccount(new AdyenProvider(), server.address(), adyen.settings());
             ProviderOutcome outcome =
-                    scripted.gateway().send(scripted.order(PAYMENT, TEN)).outcome();
+                    scripted.gateway().send(scripted.sendRequest(PAYMENT, TEN)).outcome();
 
             String review = outcome instanceof Declined declined && declined.reviewReason() != null
                     ? " " + declined.reviewReason().word()
@@ -120,13 +120,13 @@ class AdyenTest {
         """)
     void a_refusal_by_webhook_keeps_its_reason_which_decides_what_follows(
             String reason, String code, ReviewReason review, boolean saysMoneyLeft) {
-        CallOrder order = account.order(PAYMENT, TEN);
+        SendRequest send = account.sendRequest(PAYMENT, TEN);
         String body =
-                adyen.event("R1", PAYMENT, "ShopECOM", order.providerKey().value(), "1000", "EUR", "REFUND", "false");
+                adyen.event("R1", PAYMENT, "ShopECOM", send.providerKey().value(), "1000", "EUR", "REFUND", "false");
 
         ProviderEvent event = event(body.replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
 
-        assertThat(event.outcomeFor().apply(order)).isEqualTo(new ProviderOutcome.Failed("R1", code, review));
+        assertThat(event.outcomeFor().apply(send)).isEqualTo(new ProviderOutcome.Failed("R1", code, review));
         assertThat(event.reply().reason()).isEqualTo(reason);
         assertThat(event.reply().hint() != null).isEqualTo(saysMoneyLeft);
     }
@@ -199,7 +199,7 @@ class AdyenTest {
 
     @Test
     void a_reversal_without_our_key_is_doubted_and_one_of_another_amount_is_unknown() {
-        CallOrder larger = account.order(PAYMENT, new Money(3_000, "EUR"));
+        SendRequest larger = account.sendRequest(PAYMENT, new Money(3_000, "EUR"));
 
         assertThat(event(item("order-1", "REFUNDED_REVERSED", "true")).reply().hint())
                 .isNotNull();
@@ -211,8 +211,8 @@ class AdyenTest {
 
     @Test
     void a_reversal_under_a_reference_of_its_own_is_about_the_refund_that_has_our_key() {
-        CallOrder sent = account.order(PAYMENT, TEN);
-        var booked = new CallOrder(sent.key(), "adyen", sent.providerKey(), PAYMENT, TEN, "OURS", null, null);
+        SendRequest sent = account.sendRequest(PAYMENT, TEN);
+        var booked = new SendRequest(sent.key(), "adyen", sent.providerKey(), PAYMENT, TEN, "OURS", null, null);
 
         assertThat(event(item(sent.providerKey().value(), "REFUNDED_REVERSED", "true"))
                         .outcomeFor()

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -78,10 +78,10 @@ class EcPayTest {
     void a_refund_is_stored_in_dollars_and_signed_only_when_it_is_sent() throws IOException {
         try (var server = new RawServer(answering(200, OURS + "&RtnCode=1&RtnMsg=Succeeded."))) {
             var account = new TestAccount(new EcPayProvider(), server.address(), SETTINGS);
-            CallOrder order = account.order(PAYMENT, twd(5_000));
+            SendRequest send = account.sendRequest(PAYMENT, twd(5_000));
 
-            assertThat(account.gateway().send(order).outcome()).isInstanceOf(Pending.class);
-            assertThat(order.sentRequest())
+            assertThat(account.gateway().send(send).outcome()).isInstanceOf(Pending.class);
+            assertThat(send.sentRequest())
                     .isEqualTo("Action=R&MerchantTradeNo=Test1234567890&TotalAmount=50&TradeNo=2301011234567890");
             assertThat(server.requests().getFirst())
                     .startsWith("POST /CreditDetail/DoAction ")
@@ -241,8 +241,8 @@ class EcPayTest {
 
         assertThat(account.gateway().supportsCurrency("TWD")).isTrue();
         assertThat(account.gateway().supportsCurrency("USD")).isFalse();
-        assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, twd(150_050)));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.read(account.order(PAYMENT, twd(100))));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, twd(150_050)));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.read(account.sendRequest(PAYMENT, twd(100))));
         for (String id : List.of("A1/2301011234567890", "A1/2/03", "A&Action=N/2/3")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> account.gateway().requirePaymentId(id))
@@ -280,7 +280,7 @@ class EcPayTest {
     private static ProviderResult send(int status, String body) throws IOException {
         try (var server = new RawServer(answering(status, body))) {
             var account = new TestAccount(new EcPayProvider(), server.address(), SETTINGS);
-            return account.gateway().send(account.order(PAYMENT, twd(5_000)));
+            return account.gateway().send(account.sendRequest(PAYMENT, twd(5_000)));
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.refundfence.provider.ledger;
 
-import static dev.refundfence.provider.ledger.LedgerOrders.PROVIDER_KEY;
-import static dev.refundfence.provider.ledger.LedgerOrders.REQUEST;
-import static dev.refundfence.provider.ledger.LedgerOrders.entry;
-import static dev.refundfence.provider.ledger.LedgerOrders.order;
-import static dev.refundfence.provider.ledger.LedgerOrders.problem;
+import static dev.refundfence.provider.ledger.LedgerSends.PROVIDER_KEY;
+import static dev.refundfence.provider.ledger.LedgerSends.REQUEST;
+import static dev.refundfence.provider.ledger.LedgerSends.entry;
+import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
+import static dev.refundfence.provider.ledger.LedgerSends.problem;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -48,7 +48,7 @@ class LedgerGatewayTest {
     private static final URI UNREACHABLE = URI.create("http://127.0.0.1:9");
 
     private static ProviderGateway gateway(URI address) {
-        return LedgerOrders.gateway(
+        return LedgerSends.gateway(
                 address,
                 LedgerContract.DEFAULT.with(
                         new ProviderContract.HttpLimits(Duration.ofSeconds(20), Duration.ofMillis(500), 1)));
@@ -56,33 +56,33 @@ class LedgerGatewayTest {
 
     private static ProviderOutcome sent(Reaction reaction) throws IOException {
         try (RawServer server = new RawServer(reaction)) {
-            return gateway(server.address()).send(order(REQUEST)).outcome();
+            return gateway(server.address()).send(sendRequest(REQUEST)).outcome();
         }
     }
 
     @Test
     void the_request_is_rendered_to_the_byte_and_carries_nothing_that_changes() {
-        assertThat(gateway(UNREACHABLE).render(order(null))).isEqualTo(REQUEST);
+        assertThat(gateway(UNREACHABLE).render(sendRequest(null))).isEqualTo(REQUEST);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "debit-1", "/debit-1", "wallet-1/", "a/b/c", "wallet 1/debit-1"})
     void a_payment_that_names_no_wallet_and_debit_is_neither_registered_nor_rendered(String paymentId) {
-        CallOrder order = new CallOrder(
-                LedgerOrders.KEY, "ledger", PROVIDER_KEY, paymentId, new Money(1500, "TWD"), null, null, null);
+        SendRequest send = new SendRequest(
+                LedgerSends.KEY, "ledger", PROVIDER_KEY, paymentId, new Money(1500, "TWD"), null, null, null);
 
         assertThatThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(paymentId))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> gateway(UNREACHABLE).render(order))
+        assertThatThrownBy(() -> gateway(UNREACHABLE).render(send))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("provider_payment_id");
     }
 
     @Test
-    void a_send_carries_the_stored_text_the_key_and_the_client() throws IOException {
+    void a_send_carries_the_stored_text_the_key_and_the_caller() throws IOException {
         try (RawServer server = new RawServer(answering(200, entry("OK", 1500)))) {
             String stored = "{ \"as\": \"it was rendered the first time\" }";
-            gateway(server.address()).send(order(stored));
+            gateway(server.address()).send(sendRequest(stored));
 
             assertThat(server.requests())
                     .singleElement()
@@ -96,7 +96,7 @@ class LedgerGatewayTest {
 
     @Test
     void a_send_without_a_stored_request_is_a_defect() {
-        assertThatThrownBy(() -> gateway(UNREACHABLE).send(order(null)))
+        assertThatThrownBy(() -> gateway(UNREACHABLE).send(sendRequest(null)))
                 .isInstanceOf(NullPointerException.class)
                 .hasMessageContaining("sent_request");
     }
@@ -105,7 +105,7 @@ class LedgerGatewayTest {
     void a_look_up_asks_for_the_entry_under_our_key() throws IOException {
         try (RawServer server = new RawServer(answering(200, entry("OK", 1500)))) {
             ProviderOutcome outcome = gateway(URI.create(server.address() + "/"))
-                    .lookUp(order(REQUEST), LookupWay.MERCHANT_REFERENCE)
+                    .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
                     .outcome();
 
             assertThat(outcome).isEqualTo(new Succeeded(PROVIDER_KEY.value()));
@@ -121,7 +121,7 @@ class LedgerGatewayTest {
     void a_look_up_that_finds_nothing_says_so() throws IOException {
         try (RawServer server = new RawServer(answering(404, problem(404, "not_found")))) {
             assertThat(gateway(server.address())
-                            .lookUp(order(REQUEST), LookupWay.MERCHANT_REFERENCE)
+                            .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
                             .outcome())
                     .isInstanceOf(NotFound.class);
         }
@@ -130,7 +130,7 @@ class LedgerGatewayTest {
     @Test
     void a_reply_that_was_cut_is_unknown_and_leaves_no_evidence() throws IOException {
         try (RawServer server = new RawServer(closingWithoutReply())) {
-            var reply = gateway(server.address()).send(order(REQUEST));
+            var reply = gateway(server.address()).send(sendRequest(REQUEST));
 
             assertThat(reply.outcome()).isEqualTo(new Unknown("connection_lost"));
             assertThat(reply.reply()).isNull();
@@ -141,7 +141,7 @@ class LedgerGatewayTest {
     void a_look_up_that_was_cut_is_not_repeated() throws IOException {
         RawServer server = new RawServer(closingWithoutReply());
         ProviderOutcome outcome = gateway(server.address())
-                .lookUp(order(REQUEST), LookupWay.MERCHANT_REFERENCE)
+                .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
                 .outcome();
         server.close();
 
@@ -170,9 +170,9 @@ class LedgerGatewayTest {
 
     @Test
     void a_ledger_that_is_not_there_got_nothing() {
-        assertThat(gateway(UNREACHABLE).send(order(REQUEST)).outcome()).isEqualTo(new NotSent("connect_refused"));
+        assertThat(gateway(UNREACHABLE).send(sendRequest(REQUEST)).outcome()).isEqualTo(new NotSent("connect_refused"));
         assertThat(gateway(UNREACHABLE)
-                        .lookUp(order(REQUEST), LookupWay.MERCHANT_REFERENCE)
+                        .lookUp(sendRequest(REQUEST), LookupWay.MERCHANT_REFERENCE)
                         .outcome())
                 .isEqualTo(new NotSent("connect_refused"));
     }
@@ -218,9 +218,9 @@ class LedgerGatewayTest {
     void any_refund_is_found_by_its_id_but_no_debit_and_no_other_address() throws IOException {
         String id = PROVIDER_KEY.value();
         try (RawServer server = new RawServer(
-                RawServer.answering(200, LedgerOrders.entry("OK", 1400)),
-                RawServer.answering(200, LedgerOrders.entry("OK", 0).replace("REFUND", "DEBIT")),
-                RawServer.answering(404, LedgerOrders.problem(404, "not_found")))) {
+                RawServer.answering(200, LedgerSends.entry("OK", 1400)),
+                RawServer.answering(200, LedgerSends.entry("OK", 0).replace("REFUND", "DEBIT")),
+                RawServer.answering(404, LedgerSends.problem(404, "not_found")))) {
             ProviderGateway ledger = gateway(server.address());
 
             assertThat(ledger.find(id).reports().getFirst().refund())
@@ -243,10 +243,10 @@ class LedgerGatewayTest {
     void a_read_shows_what_the_debit_took_and_whether_its_list_explains_its_total(
             String status, String wallet, long refunded, String expected) throws IOException {
         String debit =
-                LedgerOrders.entry(status, refunded).replace("REFUND", "DEBIT").replace("wallet-1", wallet);
+                LedgerSends.entry(status, refunded).replace("REFUND", "DEBIT").replace("wallet-1", wallet);
         try (RawServer server = new RawServer(
                 RawServer.answering(200, debit),
-                RawServer.answering(200, "{\"items\":[" + LedgerOrders.entry("OK", 1500) + "]}"))) {
+                RawServer.answering(200, "{\"items\":[" + LedgerSends.entry("OK", 1500) + "]}"))) {
             var query = new PaymentQuery("ledger", "any", "wallet-1/debit-1", new Money(100, "TWD"), null, null);
 
             var shown = (PaymentRead.Described)

@@ -1,10 +1,10 @@
 package dev.refundfence.provider.ledger;
 
-import static dev.refundfence.provider.ledger.LedgerOrders.PROVIDER_KEY;
-import static dev.refundfence.provider.ledger.LedgerOrders.REQUEST;
-import static dev.refundfence.provider.ledger.LedgerOrders.entry;
-import static dev.refundfence.provider.ledger.LedgerOrders.order;
-import static dev.refundfence.provider.ledger.LedgerOrders.problem;
+import static dev.refundfence.provider.ledger.LedgerSends.PROVIDER_KEY;
+import static dev.refundfence.provider.ledger.LedgerSends.REQUEST;
+import static dev.refundfence.provider.ledger.LedgerSends.entry;
+import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
+import static dev.refundfence.provider.ledger.LedgerSends.problem;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,9 +93,9 @@ class LedgerListingTest {
             var patient = new ProviderContract.HttpLimits(Duration.ofSeconds(20), Duration.ofSeconds(20), 1);
             LookupPromise byList =
                     new LookupPromise(List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, REQUESTS);
-            ProviderResult reply = LedgerOrders.gateway(
+            ProviderResult reply = LedgerSends.gateway(
                             server.address(), LedgerContract.DEFAULT.with(patient).with(byList))
-                    .lookUp(order(REQUEST), LookupWay.LIST_BY_PAYMENT);
+                    .lookUp(sendRequest(REQUEST), LookupWay.LIST_BY_PAYMENT);
             return new Asked(reply, server.requests());
         }
     }

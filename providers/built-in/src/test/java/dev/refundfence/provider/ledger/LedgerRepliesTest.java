@@ -1,9 +1,9 @@
 package dev.refundfence.provider.ledger;
 
-import static dev.refundfence.provider.ledger.LedgerOrders.PROVIDER_KEY;
-import static dev.refundfence.provider.ledger.LedgerOrders.entry;
-import static dev.refundfence.provider.ledger.LedgerOrders.order;
-import static dev.refundfence.provider.ledger.LedgerOrders.problem;
+import static dev.refundfence.provider.ledger.LedgerSends.PROVIDER_KEY;
+import static dev.refundfence.provider.ledger.LedgerSends.entry;
+import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
+import static dev.refundfence.provider.ledger.LedgerSends.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -35,11 +35,11 @@ class LedgerRepliesTest {
     private static final String ID = PROVIDER_KEY.value();
 
     private static ProviderOutcome sent(int status, String body) {
-        return LedgerReplies.sendResult(order(null), answered(status, body)).outcome();
+        return LedgerReplies.sendResult(sendRequest(null), answered(status, body)).outcome();
     }
 
     private static ProviderOutcome lookedUp(int status, String body) {
-        return LedgerReplies.lookUpResult(order(null), answered(status, body)).outcome();
+        return LedgerReplies.lookUpResult(sendRequest(null), answered(status, body)).outcome();
     }
 
     private static HttpResult answered(int status, String body) {
@@ -47,7 +47,7 @@ class LedgerRepliesTest {
     }
 
     @Test
-    void an_entry_that_moved_the_ordered_amount_succeeded() {
+    void an_entry_that_moved_the_requested_amount_succeeded() {
         assertThat(sent(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
         assertThat(lookedUp(200, entry("OK", 1500))).isEqualTo(new Succeeded(ID));
     }
@@ -80,7 +80,7 @@ class LedgerRepliesTest {
     @ParameterizedTest
     @CsvSource({"NOTHING_TO_REFUND, true", "EXCEEDS_REFUNDABLE, true", "ALREADY_SETTLED, false"})
     void a_refusal_for_too_little_left_is_a_hint_about_the_payment(String status, boolean isHint) {
-        var result = LedgerReplies.sendResult(order(null), answered(200, entry(status, 0)));
+        var result = LedgerReplies.sendResult(sendRequest(null), answered(200, entry(status, 0)));
 
         assertThat(result.reply().hint() != null).isEqualTo(isHint);
     }
@@ -115,7 +115,7 @@ class LedgerRepliesTest {
 
     @ParameterizedTest
     @CsvSource({"OK, 1499", "OK, 1501", "OK, -1500", "NOTHING_TO_REFUND, 1500", "EXCEEDS_REFUNDABLE, 1"})
-    void another_amount_than_ordered_is_a_mismatch(String status, long moved) {
+    void another_amount_than_requested_is_a_mismatch(String status, long moved) {
         assertThat(sent(200, entry(status, moved))).isEqualTo(new Mismatch("refunded_minor " + moved));
     }
 
@@ -127,8 +127,8 @@ class LedgerRepliesTest {
         "TWD, USD, amount 15.00 USD",
         "\"amount_minor\":1500, \"amount_minor\":15, amount 0.15 TWD"
     })
-    void an_entry_that_is_not_as_ordered_is_a_mismatch(String ordered, String reported, String what) {
-        String body = entry("OK", 1500).replace(ordered, reported);
+    void an_entry_that_is_not_as_requested_is_a_mismatch(String requested, String reported, String what) {
+        String body = entry("OK", 1500).replace(requested, reported);
 
         assertThat(((Mismatch) sent(200, body)).what()).startsWith(what);
         assertThat(lookedUp(200, body)).isEqualTo(sent(200, body));
@@ -224,9 +224,9 @@ class LedgerRepliesTest {
     void too_many_requests_were_not_sent_and_say_when_to_come_again() {
         HttpResult answer = new Replied(429, Map.of("retry-after", "7"), problem(429, "rate_limited"));
 
-        assertThat(LedgerReplies.sendResult(order(null), answer).outcome())
+        assertThat(LedgerReplies.sendResult(sendRequest(null), answer).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
-        assertThat(LedgerReplies.lookUpResult(order(null), answer).outcome()).isInstanceOf(NotSent.class);
+        assertThat(LedgerReplies.lookUpResult(sendRequest(null), answer).outcome()).isInstanceOf(NotSent.class);
     }
 
     @ParameterizedTest
@@ -246,8 +246,8 @@ class LedgerRepliesTest {
 
     @Test
     void a_call_without_a_reply_has_no_evidence() {
-        ProviderResult refused = LedgerReplies.sendResult(order(null), new NeverSent("connect_refused"));
-        ProviderResult silent = LedgerReplies.sendResult(order(null), new NoReply("read_timeout"));
+        ProviderResult refused = LedgerReplies.sendResult(sendRequest(null), new NeverSent("connect_refused"));
+        ProviderResult silent = LedgerReplies.sendResult(sendRequest(null), new NoReply("read_timeout"));
 
         assertThat(refused).isEqualTo(new ProviderResult(new NotSent("connect_refused"), null));
         assertThat(silent).isEqualTo(new ProviderResult(new Unknown("read_timeout"), null));
@@ -255,7 +255,7 @@ class LedgerRepliesTest {
 
     @Test
     void evidence_keeps_the_status_and_the_amount_but_no_balance() {
-        var heard = LedgerReplies.sendResult(order(null), answered(200, entry("OK", 1500)))
+        var heard = LedgerReplies.sendResult(sendRequest(null), answered(200, entry("OK", 1500)))
                 .reply();
 
         assertThat(heard).isNotNull();
@@ -266,7 +266,7 @@ class LedgerRepliesTest {
 
     @Test
     void evidence_of_any_reply_is_bounded() {
-        var heard = LedgerReplies.sendResult(order(null), answered(502, "x".repeat(50_000)))
+        var heard = LedgerReplies.sendResult(sendRequest(null), answered(502, "x".repeat(50_000)))
                 .reply();
 
         assertThat(heard).isNotNull();
@@ -278,7 +278,7 @@ class LedgerRepliesTest {
     @Test
     void a_very_long_status_is_cut_to_what_can_be_stored() {
         String body = entry("W".repeat(5_000), 0).replace("TWD", "X".repeat(5_000));
-        ProviderResult reply = LedgerReplies.sendResult(order(null), answered(200, body));
+        ProviderResult reply = LedgerReplies.sendResult(sendRequest(null), answered(200, body));
 
         assertThat(reply.outcome())
                 .isInstanceOfSatisfying(

@@ -57,17 +57,17 @@ class LedgerSuiteTest extends ProviderSuite {
     protected Reaction notFound(LookupWay way) {
         return way == LookupWay.LIST_BY_PAYMENT
                 ? answering(200, "{\"items\":[]}")
-                : answering(404, LedgerOrders.problem(404, "not_found"));
+                : answering(404, LedgerSends.problem(404, "not_found"));
     }
 
     @Override
     protected String rejectionBody(int status) {
-        return LedgerOrders.problem(401, "signature_invalid");
+        return LedgerSends.problem(401, "signature_invalid");
     }
 
     @Override
     protected Reaction refusal() {
-        return answering(200, LedgerOrders.entry("EXCEEDS_REFUNDABLE", 0));
+        return answering(200, LedgerSends.entry("EXCEEDS_REFUNDABLE", 0));
     }
 
     @Override
@@ -94,7 +94,7 @@ class LedgerSuiteTest extends ProviderSuite {
     }
 
     private static String entry(RefundCase reported) {
-        String done = LedgerOrders.entry("OK", 1500).replace("98765", "\"" + PERSONAL_DATA + "\"");
+        String done = LedgerSends.entry("OK", 1500).replace("98765", "\"" + PERSONAL_DATA + "\"");
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("OK", "PENDING").replace("\"refunded_minor\":1500", "\"refunded_minor\":0");

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.ledger;
 
-import static dev.refundfence.provider.ledger.LedgerOrders.PROVIDER_KEY;
-import static dev.refundfence.provider.ledger.LedgerOrders.order;
+import static dev.refundfence.provider.ledger.LedgerSends.PROVIDER_KEY;
+import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -108,7 +108,7 @@ class LedgerWebhooksTest {
     void authentic_message_that_cannot_be_read_is_kept_and_says_nothing(String text) {
         ProviderEvent event = event(text);
         assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
-        assertThat(event.outcomeFor().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
+        assertThat(event.outcomeFor().apply(sendRequest(null))).isEqualTo(new Unknown("unreadable_event"));
         assertThat(event.reply().statusWord()).isEqualTo("unreadable_event");
     }
 
@@ -136,7 +136,7 @@ class LedgerWebhooksTest {
     }
 
     private static ProviderOutcome outcome(String body) {
-        return event(body).outcomeFor().apply(order(null));
+        return event(body).outcomeFor().apply(sendRequest(null));
     }
 
     private static ProviderEvent event(String body) {

@@ -20,8 +20,8 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInLinePay;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeLinePay;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What only LINE Pay has, against its stand-in and against written replies. */
+/** What only LINE Pay has, against its fake and against written replies. */
 class LinePayTest {
 
     private static final String PAYMENT = "2026010100000000001";
@@ -54,12 +54,12 @@ class LinePayTest {
         """.formatted(PAYMENT, ENTRY);
 
     private final LinePayProvider type = new LinePayProvider();
-    private StandInLinePay linePay;
+    private FakeLinePay linePay;
     private TestAccount account;
 
     @BeforeEach
     void start() throws IOException {
-        linePay = new StandInLinePay();
+        linePay = new FakeLinePay();
         account = new TestAccount(type, linePay.address(), linePay.settings());
         linePay.capture(PAYMENT, PAID.minor(), "TWD");
     }
@@ -89,7 +89,7 @@ class LinePayTest {
 
     @Test
     void a_refund_goes_out_in_dollars_and_is_read_back_in_minor_units() {
-        assertThat(account.order(PAYMENT, PAID).sentRequest()).isEqualTo("{\"refundAmount\":1500}");
+        assertThat(account.sendRequest(PAYMENT, PAID).sentRequest()).isEqualTo("{\"refundAmount\":1500}");
 
         assertThat(send(TWENTY))
                 .isInstanceOfSatisfying(
@@ -104,8 +104,8 @@ class LinePayTest {
 
     @Test
     void cents_other_currencies_and_other_ids_are_refused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(1_550, "TWD")));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(1_500, "JPY")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(1_550, "TWD")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(1_500, "JPY")));
         assertThat(TestAccount.currencies().stream().filter(account.gateway()::supportsCurrency))
                 .containsExactly("TWD");
         for (String id : List.of("", "order-1", PAYMENT + "0", PAYMENT + "/void", "2.026010100000000E18")) {
@@ -117,7 +117,7 @@ class LinePayTest {
     @Test
     void a_lost_reply_shows_late_in_the_list_and_a_repeat_pays_again() {
         linePay.setDelays(Duration.ZERO, Duration.ofHours(1));
-        linePay.injectFaults(PAYMENT, StandIn.Fault.REPLY_IS_LOST);
+        linePay.injectFaults(PAYMENT, FakeProvider.Fault.REPLY_IS_LOST);
 
         assertThat(send(TWENTY)).isInstanceOf(Unknown.class);
         assertThat(total().minor()).isZero();
@@ -151,7 +151,7 @@ class LinePayTest {
         assertThat(reason(new TestAccount(type, linePay.address(), wrong).read(PAYMENT, PAID)))
                 .isEqualTo(StopReason.CREDENTIALS_REFUSED);
         assertThat(reason(account.read(linePay.paymentId(2), PAID))).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
-        linePay.violate(StandIn.ContractViolation.REFUSES_CREDENTIALS);
+        linePay.violate(FakeProvider.ContractViolation.REFUSES_CREDENTIALS);
         assertThat(send(TWENTY)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
 
@@ -314,7 +314,7 @@ class LinePayTest {
     }
 
     private ProviderOutcome send(Money amount) {
-        return account.gateway().send(account.order(PAYMENT, amount)).outcome();
+        return account.gateway().send(account.sendRequest(PAYMENT, amount)).outcome();
     }
 
     private RefundedTotal total() {
@@ -324,7 +324,7 @@ class LinePayTest {
     private ProviderResult sent(int status, String reply) throws IOException {
         try (var server = new RawServer(answering(status, reply))) {
             var scripted = new TestAccount(type, server.address(), linePay.settings());
-            return scripted.gateway().send(scripted.order(PAYMENT, TWENTY));
+            return scripted.gateway().send(scripted.sendRequest(PAYMENT, TWENTY));
         }
     }
 

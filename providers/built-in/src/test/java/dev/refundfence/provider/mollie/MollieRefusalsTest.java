@@ -6,8 +6,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.core.Caller;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Mollie's refusals have no code, so their words decide between a low balance and doubt. */
 class MollieRefusalsTest {
 
-    private static final RefundKey KEY = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
-    private static final CallOrder ORDER =
-            new CallOrder(KEY, "mollie", ProviderKey.uuid(KEY), "tr_1", new Money(1_000, "EUR"), null, null, null);
+    private static final RefundKey KEY = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
+    private static final SendRequest SEND =
+            new SendRequest(KEY, "mollie", ProviderKey.uuid(KEY), "tr_1", new Money(1_000, "EUR"), null, null, null);
 
     @ParameterizedTest
     @CsvSource({
@@ -46,6 +46,6 @@ class MollieRefusalsTest {
 
     private static ProviderResult refusal(String detail) {
         String body = "{\"status\":422,\"title\":\"Unprocessable Entity\",\"detail\":\"" + detail + "\"}";
-        return MollieReplies.sendResult(ORDER, new Replied(422, Map.of("content-type", "application/hal+json"), body));
+        return MollieReplies.sendResult(SEND, new Replied(422, Map.of("content-type", "application/hal+json"), body));
     }
 }

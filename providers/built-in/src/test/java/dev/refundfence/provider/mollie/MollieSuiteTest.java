@@ -6,7 +6,7 @@ import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import dev.refundfence.standin.Webhook;
+import dev.refundfence.fake.Webhook;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +107,7 @@ class MollieSuiteTest extends ProviderSuite {
     private String refund(RefundCase reported) {
         String done = """
             {"id":"re_1","paymentId":"tr_1","amount":{"currency":"EUR","value":"15.00"},"status":"refunded",\
-            "description":"%s","metadata":{"provider_key":"%s"}}""".formatted(PERSONAL_DATA, order().providerKey());
+            "description":"%s","metadata":{"provider_key":"%s"}}""".formatted(PERSONAL_DATA, sendRequest().providerKey());
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("refunded", "queued");

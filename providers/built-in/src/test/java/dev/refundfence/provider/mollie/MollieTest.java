@@ -4,7 +4,7 @@ import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentHint;
@@ -23,8 +23,8 @@ import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookMessage.Ignored;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInMollie;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeMollie;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,17 +37,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What only Mollie has, against its stand-in. */
+/** What only Mollie has, against its fake. */
 class MollieTest {
 
     private static final Money TEN = new Money(1_000, "EUR");
 
-    private StandInMollie mollie;
+    private FakeMollie mollie;
     private TestAccount account;
 
     @BeforeEach
     void start() throws IOException {
-        mollie = new StandInMollie();
+        mollie = new FakeMollie();
         account = new TestAccount(new MollieProvider(), mollie.address(), mollie.settings());
         mollie.capture("tr_1", 100_000, "EUR");
     }
@@ -58,24 +58,24 @@ class MollieTest {
     }
 
     @Test
-    void every_currency_arrives_and_comes_back_as_ordered() {
+    void every_currency_arrives_and_comes_back_as_requested() {
         for (String currency : TestAccount.currencies()) {
             mollie.capture("tr_" + currency, 100_000, currency);
-            assertThat(send(account.order("tr_" + currency, new Money(1_234, currency))))
+            assertThat(send(account.sendRequest("tr_" + currency, new Money(1_234, currency))))
                     .isInstanceOf(Pending.class);
             assertThat(mollie.moved("tr_" + currency)).containsExactly(1_234L);
         }
-        assertThat(account.order("tr_1", new Money(10, "JPY")).sentRequest()).contains("\"10\"");
-        assertThat(account.order("tr_1", TEN).sentRequest()).contains("\"10.00\"");
+        assertThat(account.sendRequest("tr_1", new Money(10, "JPY")).sentRequest()).contains("\"10\"");
+        assertThat(account.sendRequest("tr_1", TEN).sentRequest()).contains("\"10.00\"");
     }
 
     @Test
     void the_key_lives_too_briefly_for_any_resend() {
-        CallOrder order = account.order("tr_1", TEN);
-        send(order);
+        SendRequest send = account.sendRequest("tr_1", TEN);
+        send(send);
         mollie.advanceClock(Duration.ofMinutes(61));
 
-        send(order);
+        send(send);
 
         assertThat(mollie.moved("tr_1")).as("what a resend would do").hasSize(2);
         assertThat(new MollieProvider().contract().resendWindow()).isNegative();
@@ -83,8 +83,8 @@ class MollieTest {
 
     @Test
     void an_equal_refund_waits_an_hour_and_needs_no_person() {
-        send(account.order("tr_1", TEN));
-        CallOrder second = account.order("tr_1", TEN);
+        send(account.sendRequest("tr_1", TEN));
+        SendRequest second = account.sendRequest("tr_1", TEN);
 
         assertThat(send(second)).isInstanceOfSatisfying(NotSent.class, notSent -> {
             assertThat(notSent.reason()).isEqualTo(StopReason.ASKED_TO_WAIT);
@@ -96,9 +96,9 @@ class MollieTest {
 
     @Test
     void any_other_conflict_is_unknown() {
-        mollie.injectFaults("tr_1", StandIn.Fault.KEY_IN_USE);
+        mollie.injectFaults("tr_1", FakeProvider.Fault.KEY_IN_USE);
 
-        assertThat(send(account.order("tr_1", TEN))).isEqualTo(new Unknown("http_409"));
+        assertThat(send(account.sendRequest("tr_1", TEN))).isEqualTo(new Unknown("http_409"));
     }
 
     @Test
@@ -107,36 +107,36 @@ class MollieTest {
         try (var proxy = new RawServer(answering(503, problem, "Content-Type: application/problem+json"))) {
             var behind = new TestAccount(new MollieProvider(), proxy.address(), mollie.settings());
 
-            assertThat(behind.gateway().send(behind.order("tr_1", TEN)).outcome())
+            assertThat(behind.gateway().send(behind.sendRequest("tr_1", TEN)).outcome())
                     .isEqualTo(new Unknown("http_503"));
         }
     }
 
     @Test
     void a_lost_reply_is_found_on_the_second_page_but_not_beyond_it() {
-        CallOrder order = account.order("tr_1", TEN);
-        mollie.injectFaults("tr_1", StandIn.Fault.REPLY_IS_LOST);
-        assertThat(send(order)).isInstanceOf(Unknown.class);
+        SendRequest send = account.sendRequest("tr_1", TEN);
+        mollie.injectFaults("tr_1", FakeProvider.Fault.REPLY_IS_LOST);
+        assertThat(send(send)).isInstanceOf(Unknown.class);
 
         IntStream.range(0, 250).forEach(any -> mollie.refundInDashboard("tr_1", 1));
-        assertThat(account.gateway().lookUp(order, LookupWay.LIST_BY_PAYMENT).outcome())
+        assertThat(account.gateway().lookUp(send, LookupWay.LIST_BY_PAYMENT).outcome())
                 .isEqualTo(new Succeeded("re_0"));
-        assertThat(shown(order).coverage()).isEqualTo(RefundCoverage.CONTAINS_THIS_REFUND);
+        assertThat(shown(send).coverage()).isEqualTo(RefundCoverage.CONTAINS_THIS_REFUND);
 
         IntStream.range(0, 250).forEach(any -> mollie.refundInDashboard("tr_1", 1));
-        assertThat(account.gateway().lookUp(order, LookupWay.LIST_BY_PAYMENT).outcome())
+        assertThat(account.gateway().lookUp(send, LookupWay.LIST_BY_PAYMENT).outcome())
                 .isEqualTo(RefundListSearch.TOO_LONG);
-        assertThat(shown(order).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
+        assertThat(shown(send).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
     void a_total_that_the_list_lacks_is_unexplained() {
         mollie.refundInDashboard("tr_1", 500);
         mollie.hideRefunds("tr_1", 1);
-        CallOrder order = account.order("tr_1", TEN);
+        SendRequest send = account.sendRequest("tr_1", TEN);
 
-        assertThat(shown(order).hint()).isEqualTo(new PaymentHint(List.of("tr_1"), new Money(500, "EUR")));
-        assertThat(shown(order).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
+        assertThat(shown(send).hint()).isEqualTo(new PaymentHint(List.of("tr_1"), new Money(500, "EUR")));
+        assertThat(shown(send).coverage()).isEqualTo(RefundCoverage.EXPLAINED);
     }
 
     @ParameterizedTest
@@ -160,7 +160,7 @@ class MollieTest {
         mollie.refundInDashboard("tr_1", 500);
         mollie.beforeAnswering("/v2/payments/tr_1/refunds", () -> mollie.refundInDashboard("tr_1", 1_000));
 
-        assertThat(shown(account.order("tr_1", TEN)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
+        assertThat(shown(account.sendRequest("tr_1", TEN)).coverage()).isEqualTo(RefundCoverage.UNEXPLAINED);
     }
 
     @Test
@@ -181,7 +181,7 @@ class MollieTest {
         mollie.dispute("tr_1", "received");
         mollie.beforeAnswering("/v2/payments/tr_1", () -> mollie.dispute("tr_1", "reversed"));
 
-        assertThat(account.read(account.order("tr_1", TEN)).read()).isInstanceOf(PaymentRead.NoAnswer.class);
+        assertThat(account.read(account.sendRequest("tr_1", TEN)).read()).isInstanceOf(PaymentRead.NoAnswer.class);
     }
 
     @ParameterizedTest
@@ -189,7 +189,7 @@ class MollieTest {
     void a_chargeback_shows_in_its_event_and_in_the_read(String word, Dispute.Status status) {
         mollie.dispute("tr_1", word);
 
-        assertThat(account.read(account.order("tr_1", TEN)).disputes())
+        assertThat(account.read(account.sendRequest("tr_1", TEN)).disputes())
                 .extracting(Dispute::status)
                 .containsExactly(status);
         assertThat(hear(mollie.events().getLast()))
@@ -231,12 +231,12 @@ class MollieTest {
                         Ignored.class, ignored -> assertThat(ignored.warning()).contains("classic", "webhookUrl"));
     }
 
-    private ProviderOutcome send(CallOrder order) {
-        return account.gateway().send(order).outcome();
+    private ProviderOutcome send(SendRequest send) {
+        return account.gateway().send(send).outcome();
     }
 
-    private PaymentRead.Described shown(CallOrder order) {
-        return (PaymentRead.Described) account.read(order).read();
+    private PaymentRead.Described shown(SendRequest send) {
+        return (PaymentRead.Described) account.read(send).read();
     }
 
     private WebhookMessage hear(String event) {

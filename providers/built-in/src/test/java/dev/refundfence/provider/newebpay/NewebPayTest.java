@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -95,11 +95,11 @@ class NewebPayTest {
         String sent = "RespondType=JSON&Version=1.1&" + fields + "&TimeStamp=1641348593";
         try (var server = new RawServer(answering(200, ACCEPTED))) {
             TestAccount account = account(server);
-            CallOrder order = account.order(PAYMENT, THIRTY);
+            SendRequest send = account.sendRequest(PAYMENT, THIRTY);
 
-            ProviderResult result = account.gateway().send(order, new SendContext(Instant.ofEpochSecond(1641348593), 0));
+            ProviderResult result = account.gateway().send(send, new SendContext(Instant.ofEpochSecond(1641348593), 0));
 
-            assertThat(order.sentRequest()).isEqualTo(fields);
+            assertThat(send.sentRequest()).isEqualTo(fields);
             assertThat(server.requests().getFirst())
                     .startsWith("POST /API/CreditCard/Close ")
                     .endsWith("MerchantID_=MS127874575&PostData_=" + new NewebPayKeys(KEY, IV).encrypted(sent));
@@ -255,8 +255,8 @@ class NewebPayTest {
         assertThat(account.gateway().contract().capabilities().partialRefunds()).isFalse();
         assertThat(account.gateway().supportsCurrency("TWD")).isTrue();
         assertThat(account.gateway().supportsCurrency("USD")).isFalse();
-        assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(3_050, "TWD")));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.read(account.order(PAYMENT, THIRTY)));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(3_050, "TWD")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.read(account.sendRequest(PAYMENT, THIRTY)));
         for (String id : List.of("23092714215835071", "a/1/2", "a&Cancel=1/2")) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> account.gateway().requirePaymentId(id))
@@ -301,7 +301,7 @@ class NewebPayTest {
     private static ProviderResult send(String body) throws IOException {
         try (var server = new RawServer(answering(200, body))) {
             TestAccount account = account(server);
-            return account.gateway().send(account.order(PAYMENT, THIRTY));
+            return account.gateway().send(account.sendRequest(PAYMENT, THIRTY));
         }
     }
 

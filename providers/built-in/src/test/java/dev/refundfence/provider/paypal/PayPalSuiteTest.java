@@ -8,7 +8,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import dev.refundfence.standin.StandInPayPal;
+import dev.refundfence.fake.FakePayPal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,8 +47,8 @@ class PayPalSuiteTest extends ProviderSuite {
         return Map.of(
                 "POST /v1/oauth2/token",
                 answering(200, "{\"access_token\":\"token\",\"expires_in\":32400}"),
-                "GET " + StandInPayPal.CERTIFICATE,
-                answering(200, StandInPayPal.KEY.certificate()),
+                "GET " + FakePayPal.CERTIFICATE,
+                answering(200, FakePayPal.KEY.certificate()),
                 "GET /v2/payments/captures/" + CAPTURE + " ",
                 answering(200, """
                     {"id":"%s","status":"COMPLETED","amount":{"currency_code":"EUR","value":"15.00"},\
@@ -97,7 +97,7 @@ class PayPalSuiteTest extends ProviderSuite {
 
     @Override
     protected String webhookSecret() {
-        return StandInPayPal.WEBHOOK_ID;
+        return FakePayPal.WEBHOOK_ID;
     }
 
     @Override
@@ -112,7 +112,7 @@ class PayPalSuiteTest extends ProviderSuite {
 
     @Override
     protected Map<String, List<String>> signed(String body, Instant at) {
-        return StandInPayPal.signed(body, StandInPayPal.WEBHOOK_ID, at).headers().entrySet().stream()
+        return FakePayPal.signed(body, FakePayPal.WEBHOOK_ID, at).headers().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, header -> List.of(header.getValue())));
     }
 
@@ -127,7 +127,7 @@ class PayPalSuiteTest extends ProviderSuite {
         String done = """
             {"id":"R1","status":"COMPLETED","amount":{"currency_code":"EUR","value":"15.00"},"note_to_payer":"%s",\
             "invoice_id":"%s","links":[{"rel":"up","href":"https://api.paypal.com/v2/payments/captures/%s"}]}\
-            """.formatted(PERSONAL_DATA, order().providerKey(), CAPTURE);
+            """.formatted(PERSONAL_DATA, sendRequest().providerKey(), CAPTURE);
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("COMPLETED", "PENDING");

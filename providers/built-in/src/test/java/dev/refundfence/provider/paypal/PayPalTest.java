@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentHint;
@@ -30,8 +30,8 @@ import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandInPayPal;
-import dev.refundfence.standin.Webhook;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.Webhook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Clock;
@@ -51,22 +51,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What only PayPal has, against its stand-in. */
+/** What only PayPal has, against its fake. */
 class PayPalTest {
 
     private static final String CAPTURE = "C0000000000000001";
     private static final Money TEN = new Money(1_000, "EUR");
 
-    private StandInPayPal paypal;
+    private FakePayPal paypal;
     private TestAccount account;
-    private CallOrder order;
+    private SendRequest send;
 
     @BeforeEach
     void start() throws IOException {
-        paypal = new StandInPayPal();
+        paypal = new FakePayPal();
         account = new TestAccount(new PayPalProvider(), paypal.address(), paypal.settings());
         paypal.capture(CAPTURE, 10_000, "EUR");
-        order = account.order(CAPTURE, TEN);
+        send = account.sendRequest(CAPTURE, TEN);
     }
 
     @AfterEach
@@ -75,39 +75,39 @@ class PayPalTest {
     }
 
     @Test
-    void every_currency_arrives_and_comes_back_as_ordered() {
-        account.read(order);
+    void every_currency_arrives_and_comes_back_as_requested() {
+        account.read(send);
         for (String currency : TestAccount.currencies()) {
             paypal.capture(CAPTURE + currency, 100_000, currency);
-            assertThat(send(account.order(CAPTURE + currency, new Money(1_200, currency))))
+            assertThat(send(account.sendRequest(CAPTURE + currency, new Money(1_200, currency))))
                     .isInstanceOf(Succeeded.class);
             assertThat(paypal.moved(CAPTURE + currency)).containsExactly(1_200L);
         }
-        assertThat(account.order(CAPTURE, new Money(1_200, "TWD")).sentRequest())
+        assertThat(account.sendRequest(CAPTURE, new Money(1_200, "TWD")).sentRequest())
                 .contains("\"12\"");
-        assertThatThrownBy(() -> account.order(CAPTURE, new Money(1_250, "HUF")))
+        assertThatThrownBy(() -> account.sendRequest(CAPTURE, new Money(1_250, "HUF")))
                 .hasMessageContaining("12.50 HUF");
     }
 
     @Test
     void a_send_never_waits_for_a_token_and_an_expired_one_pauses_nothing() {
-        assertThat(send(order)).isEqualTo(new NotSent("no_access_token"));
+        assertThat(send(send)).isEqualTo(new NotSent("no_access_token"));
         paypal.advanceClock(Duration.ofHours(10));
-        assertThat(send(order)).isEqualTo(new NotSent("access_token_refused"));
+        assertThat(send(send)).isEqualTo(new NotSent("access_token_refused"));
         assertThat(paypal.moved(CAPTURE)).isEmpty();
 
-        account.read(order);
+        account.read(send);
 
-        assertThat(send(order)).isInstanceOf(Succeeded.class);
+        assertThat(send(send)).isInstanceOf(Succeeded.class);
     }
 
     @Test
     void after_the_keys_life_a_repeat_is_refused_by_its_invoice_id_and_that_is_no_failure() {
-        account.read(order);
-        send(order);
+        account.read(send);
+        send(send);
         paypal.forgetKeys();
 
-        assertThat(send(order)).isEqualTo(new Unknown("http_422_duplicate_invoice_id"));
+        assertThat(send(send)).isEqualTo(new Unknown("http_422_duplicate_invoice_id"));
     }
 
     @ParameterizedTest
@@ -132,7 +132,7 @@ class PayPalTest {
     void errors(int status, String issues, String expected) {
         String body = "{\"name\":\"X\",\"details\":[{\"issue\":\"" + issues.replace(" ", "\"},{\"issue\":\"") + "\"}]}";
 
-        ProviderResult result = PayPalReplies.sendResult(order, new Replied(status, Map.of(), body));
+        ProviderResult result = PayPalReplies.sendResult(send, new Replied(status, Map.of(), body));
 
         String kind = result.outcome() instanceof Declined declined
                 ? Objects.toString(declined.reviewReason(), "final")
@@ -168,7 +168,7 @@ class PayPalTest {
 
         assertThat(hear(Map.of()))
                 .containsExactly(new WebhookMessage.Hinted(new PaymentHint(List.of(CAPTURE), null, "PP-" + CAPTURE)));
-        assertThat(account.read(order).disputes()).extracting(Dispute::status).containsExactly(status);
+        assertThat(account.read(send).disputes()).extracting(Dispute::status).containsExactly(status);
         assertThat(shown().disputeOpen()).isEqualTo(status == Dispute.Status.OPEN);
     }
 
@@ -221,7 +221,7 @@ class PayPalTest {
                 Stream.of("{\"access_token\":\"t\",\"expires_in\":9000}", capture, itsOrder, disputes, dispute)
                         .map(body -> answering(200, body))
                         .toArray(RawServer.Reaction[]::new))) {
-            return new TestAccount(new PayPalProvider(), server.address(), paypal.settings()).read(order);
+            return new TestAccount(new PayPalProvider(), server.address(), paypal.settings()).read(send);
         }
     }
 
@@ -279,7 +279,7 @@ class PayPalTest {
     @CsvSource({"2019-12-31T23:59:59Z, false", "2119-12-31T23:59:59Z, true", "2120-01-01T00:00:01Z, false"})
     void the_certificate_must_have_been_valid_when_the_webhook_was_signed(Instant signedAt, boolean isAuthentic) {
         paypal.refundInDashboard(CAPTURE, 1_000);
-        Webhook webhook = StandInPayPal.signed(paypal.events().getLast(), StandInPayPal.WEBHOOK_ID, signedAt);
+        Webhook webhook = FakePayPal.signed(paypal.events().getLast(), FakePayPal.WEBHOOK_ID, signedAt);
         Map<String, List<String>> headers = new HashMap<>();
         webhook.headers().forEach((name, value) -> headers.put(name, List.of(value)));
         Clock aDayLater = Clock.fixed(signedAt.plus(Duration.ofDays(1)), ZoneOffset.UTC);
@@ -360,15 +360,15 @@ class PayPalTest {
         String minimal = "{\"id\":\"R1\",\"status\":\"COMPLETED\"}";
         String withAmount = minimal.replace("}", ",\"amount\":{\"currency_code\":\"EUR\",\"value\":\"10.00\"}}");
 
-        assertThat(PayPalReplies.sendResult(order, new Replied(201, Map.of(), withAmount))
+        assertThat(PayPalReplies.sendResult(send, new Replied(201, Map.of(), withAmount))
                         .outcome())
                 .isEqualTo(new Succeeded("R1"));
-        assertThat(PayPalReplies.sendResult(order, new Replied(201, Map.of(), minimal))
+        assertThat(PayPalReplies.sendResult(send, new Replied(201, Map.of(), minimal))
                         .outcome())
                 .isInstanceOfSatisfying(
                         ProviderOutcome.Pending.class,
                         pending -> assertThat(pending.providerRefundId()).isEqualTo("R1"));
-        assertThat(PayPalReplies.lookUpResult(order, new Replied(200, Map.of(), withAmount))
+        assertThat(PayPalReplies.lookUpResult(send, new Replied(200, Map.of(), withAmount))
                         .outcome())
                 .as("an id that an operator has typed may be of another capture")
                 .isInstanceOf(Unknown.class);
@@ -385,16 +385,16 @@ class PayPalTest {
         }
     }
 
-    private ProviderOutcome send(CallOrder sent) {
+    private ProviderOutcome send(SendRequest sent) {
         return account.gateway().send(sent).outcome();
     }
 
     private ProviderOutcome lookUp() {
-        return account.gateway().lookUp(order, LookupWay.LIST_BY_PAYMENT).outcome();
+        return account.gateway().lookUp(send, LookupWay.LIST_BY_PAYMENT).outcome();
     }
 
     private PaymentRead.Described shown() {
-        return (PaymentRead.Described) account.read(order).read();
+        return (PaymentRead.Described) account.read(send).read();
     }
 
     /** The last event, with these headers in place of its own. */

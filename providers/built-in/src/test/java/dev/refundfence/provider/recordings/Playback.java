@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandIn;
+import dev.refundfence.fake.FakeProvider;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,12 +26,12 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** A server that gives one provider's recorded replies. It keeps the score of the provider's adapter, and compares its stand-in with them. */
+/** A server that gives one provider's recorded replies. It keeps the score of the provider's adapter, and compares its fake with them. */
 final class Playback implements AutoCloseable {
 
     private record Reply(int status, String body, boolean isRecorded) {}
 
-    final StandIn standIn;
+    final FakeProvider fake;
 
     private final ProviderType type;
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -44,14 +44,14 @@ final class Playback implements AutoCloseable {
 
     Playback(ProviderType type) throws IOException {
         this.type = type;
-        this.standIn = StandIn.start(type.name());
+        this.fake = FakeProvider.start(type.name());
         server.createContext("/", this::serve);
         server.start();
     }
 
-    /** An adapter that calls this server. It has the stand-in's settings, except for these. */
+    /** An adapter that calls this server. It has the fake's settings, except for these. */
     TestAccount account(Map<String, String> settings) {
-        Map<String, String> all = new HashMap<>(standIn.settings());
+        Map<String, String> all = new HashMap<>(fake.settings());
         all.putAll(settings);
         return new TestAccount(
                 type, URI.create("http://127.0.0.1:" + server.getAddress().getPort()), all);
@@ -67,7 +67,7 @@ final class Playback implements AutoCloseable {
         replies.put(path, new Reply(200, body.toString(), false));
     }
 
-    /** Notes a recorded webhook, for {@link #compareStandIn}. */
+    /** Notes a recorded webhook, for {@link #compareFake}. */
     void noteEvent(String body) {
         note(recordedFields, eventKind(body), body);
     }
@@ -88,35 +88,35 @@ final class Playback implements AutoCloseable {
     }
 
     /**
-     * Refunds a payment at the stand-in. Of a message that has recordings, the stand-in may give only fields that one of them has, with the
-     * same type and format of time. Returns the stand-in's answer to a second refund that exceeds what is left.
+     * Refunds a payment at the fake. Of a message that has recordings, the fake may give only fields that one of them has, with the
+     * same type and format of time. Returns the fake's answer to a second refund that exceeds what is left.
      *
      * @param documented names of fields that the provider documents, and that no recording had a cause to show
      */
-    ProviderResult compareStandIn(String currency, String disputeStatus, String... documented) {
+    ProviderResult compareFake(String currency, String disputeStatus, String... documented) {
         Map<String, Set<String>> given = new ConcurrentHashMap<>();
-        standIn.observe((request, reply) ->
+        fake.observe((request, reply) ->
                 note(given, replyKind(request.method(), request.path(), reply.status()), reply.body()));
-        var account = new TestAccount(type, standIn.address(), standIn.settings());
-        String payment = standIn.paymentId(1);
+        var account = new TestAccount(type, fake.address(), fake.settings());
+        String payment = fake.paymentId(1);
         var captured = new Money(15_000, currency);
         var part = new Money(10_000, currency);
-        standIn.capture(payment, captured.minor(), currency);
+        fake.capture(payment, captured.minor(), currency);
         account.read(payment, captured);
-        CallOrder order = account.order(payment, part);
-        String refund = account.gateway().send(order).outcome().namedRefundId();
+        SendRequest send = account.sendRequest(payment, part);
+        String refund = account.gateway().send(send).outcome().namedRefundId();
         if (refund != null) {
             account.gateway().find(refund);
         }
-        ProviderResult excess = account.gateway().send(account.order(payment, part));
-        account.gateway().send(account.order(standIn.paymentId(2), part));
-        account.read(standIn.paymentId(2), captured);
-        standIn.dispute(payment, disputeStatus);
+        ProviderResult excess = account.gateway().send(account.sendRequest(payment, part));
+        account.gateway().send(account.sendRequest(fake.paymentId(2), part));
+        account.read(fake.paymentId(2), captured);
+        fake.dispute(payment, disputeStatus);
         account.read(payment, captured);
-        standIn.events().forEach(event -> note(given, eventKind(event), event));
+        fake.events().forEach(event -> note(given, eventKind(event), event));
 
         given.keySet().retainAll(recordedFields.keySet());
-        assertThat(given).as("the stand-in's messages that have recordings").isNotEmpty();
+        assertThat(given).as("the fake's messages that have recordings").isNotEmpty();
         given.forEach((kind, fields) -> fields.stream()
                 .filter(field -> !recordedFields.get(kind).contains(field))
                 .filter(field -> Stream.of(documented).noneMatch(name -> field.contains("/" + name)))
@@ -124,11 +124,11 @@ final class Playback implements AutoCloseable {
         return excess;
     }
 
-    /** Prints the score, and fails unless every message was understood and the stand-in has invented nothing. */
+    /** Prints the score, and fails unless every message was understood and the fake has invented nothing. */
     @Override
     public void close() {
         server.stop(0);
-        standIn.close();
+        fake.close();
         System.out.printf(
                 "%s: %s understood, %s needlessly unknown, %s misread; understood were %s%n",
                 type.name(),
@@ -138,7 +138,7 @@ final class Playback implements AutoCloseable {
                 understood);
         assertThat(Stream.of(misread, invented, unknown)
                         .flatMap(faults -> faults.stream().limit(20)))
-                .as("misread messages, fields that only the stand-in gives, and needlessly unknown messages")
+                .as("misread messages, fields that only the fake gives, and needlessly unknown messages")
                 .isEmpty();
     }
 

@@ -21,7 +21,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.LineErrors;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.WebhookMessage;
@@ -36,8 +36,8 @@ import dev.refundfence.provider.paypal.PayPalWebhooksAt;
 import dev.refundfence.provider.recordings.Recordings.Exchange;
 import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandInAdyen;
-import dev.refundfence.standin.StandInPayPal;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakePayPal;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
@@ -62,7 +62,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Plays what the providers really sent to other projects through our adapters. What a message means is taken from its own fields, and the
- * adapter must read the same. Then each stand-in is compared with the recordings. {@code docs/how-to/test.md} says where the files come from.
+ * adapter must read the same. Then each fake is compared with the recordings. {@code docs/how-to/test.md} says where the files come from.
  */
 @Tag("long")
 @Tag("recordings")
@@ -83,7 +83,7 @@ class RecordingsTest {
                 exchanges.forEach(exchange -> playStripeReply(playback, account, file, exchange));
                 playStripePayments(playback, account, file, exchanges);
             }
-            assertThat(Meanings.of(playback.compareStandIn("USD", "needs_response", "provider_key", "operation_key")))
+            assertThat(Meanings.of(playback.compareFake("USD", "needs_response", "provider_key", "operation_key")))
                     .isEqualTo(MONEY_LEFT);
         }
     }
@@ -95,9 +95,9 @@ class RecordingsTest {
         if (exchange.call().equals("POST /v1/refunds")) {
             playback.answer("/v1/refunds", exchange.status(), reply);
             if (exchange.status() == 200) {
-                CallOrder order = account.order(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+                SendRequest send = account.sendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
                 playback.judge(
-                        "refund", file, succeeded, Meanings.of(account.gateway().send(order)));
+                        "refund", file, succeeded, Meanings.of(account.gateway().send(send)));
             } else {
                 String message = reply.at("/error/message").asText();
                 String says = message.matches(".*(been refunded|charged back|unrefunded).*") ? MONEY_LEFT : DECLINED;
@@ -105,9 +105,9 @@ class RecordingsTest {
             }
         } else if (exchange.call().startsWith("GET /v1/refunds/re_")) {
             playback.answer("/v1/refunds/" + id, exchange.status(), reply);
-            CallOrder order = account.order(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
-            var known = new CallOrder(
-                    order.key(), "", order.providerKey(), order.providerPaymentId(), order.amount(), id, null, null);
+            SendRequest send = account.sendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+            var known = new SendRequest(
+                    send.key(), "", send.providerKey(), send.providerPaymentId(), send.amount(), id, null, null);
             playback.judge(
                     "look-up", file, succeeded, Meanings.of(account.gateway().lookUp(known, LookupWay.PROVIDER_ID)));
         } else if (exchange.call().startsWith("GET /v1/payment_intents/") && exchange.status() == 404) {
@@ -197,7 +197,7 @@ class RecordingsTest {
                     .filter(exchange -> exchange.call().matches("POST /v2/payments/captures/.*/refund"))
                     .forEach(exchange -> playPayPalRefund(playback, account, exchange));
 
-            playback.assume(StandInPayPal.CERTIFICATE, StandInPayPal.KEY.certificate());
+            playback.assume(FakePayPal.CERTIFICATE, FakePayPal.KEY.certificate());
             for (Path file : files("solidusio/solidus_paypal_commerce_platform/spec/jobs", ".*\\.json")) {
                 playPayPalEvent(playback, account, Files.readString(file));
             }
@@ -205,7 +205,7 @@ class RecordingsTest {
                     .filter(event -> event.contains("PAYMENT.CAPTURE.REFUNDED"))
                     .forEach(event -> playPayPalEvent(playback, account, event));
             playPayPalsSignedDeliveries(playback);
-            assertThat(Meanings.of(playback.compareStandIn("USD", "OPEN", "custom_id")))
+            assertThat(Meanings.of(playback.compareFake("USD", "OPEN", "custom_id")))
                     .isEqualTo(MONEY_LEFT);
         }
     }
@@ -231,7 +231,7 @@ class RecordingsTest {
     private static void playPayPalRefund(Playback playback, TestAccount account, Exchange exchange) {
         JsonNode reply = exchange.reply();
         boolean isMade = reply.path("status").asText().equals("COMPLETED");
-        String capture = isMade ? exchange.call().split("/", -1)[4] : playback.standIn.paymentId(1);
+        String capture = isMade ? exchange.call().split("/", -1)[4] : playback.fake.paymentId(1);
         playback.answer("/v2/payments/captures/" + capture + "/refund", exchange.status(), reply);
         String says = switch (reply.at("/details/0/issue").asText()) {
             case "" -> "succeeded as " + reply.path("id").asText();
@@ -243,7 +243,7 @@ class RecordingsTest {
         playback.judge(isMade ? "refund" : "refusal", exchange.call(), says, send(account, capture, amount));
     }
 
-    /** These have no valid signature, so the stand-in signs them. */
+    /** These have no valid signature, so the fake signs them. */
     private static void playPayPalEvent(Playback playback, TestAccount account, String body) {
         JsonNode event = json(body);
         JsonNode refund = event.path("resource");
@@ -253,7 +253,7 @@ class RecordingsTest {
             says = Meanings.refund("SUCCEEDED", refund.path("id").asText(), List.of(capture), payPalMoney(refund));
         }
         playback.noteEvent(body);
-        List<WebhookMessage> read = account.readWebhook(playback.standIn.signed(body).headers(), body);
+        List<WebhookMessage> read = account.readWebhook(playback.fake.signed(body).headers(), body);
         playback.judge("event", event.path("id"), says, Meanings.of(read));
     }
 
@@ -319,17 +319,17 @@ class RecordingsTest {
             }
             String ruby = text("activemerchant/active_merchant/test/unit/gateways/adyen_test.rb");
             JsonNode refusal = literalAfter("<<-RESPONSE", ruby.substring(ruby.indexOf("def failed_refund_response")));
-            String payment = playback.standIn.paymentId(1);
+            String payment = playback.fake.paymentId(1);
             playback.answer(
                     "/v72/payments/" + payment + "/refunds",
                     refusal.path("status").asInt(),
                     refusal);
             playback.judge("refusal", "adyen_test.rb", DECLINED, send(account, payment, ANY_AMOUNT));
-            playback.compareStandIn("EUR", "CHARGEBACK");
+            playback.compareFake("EUR", "CHARGEBACK");
         }
     }
 
-    /** Their references and signatures are partly placeholders, so the stand-in signs them for its own account. */
+    /** Their references and signatures are partly placeholders, so the fake signs them for its own account. */
     private static void playAdyenEvent(Playback playback, TestAccount account, Path file) throws IOException {
         JsonNode recorded = json(Files.readString(file).replaceAll("YOUR_(PSP|MERCHANT)_REFERENCE", "$10000000000000"));
         ObjectNode item = recorded.findParents("eventCode").getFirst().deepCopy();
@@ -340,7 +340,7 @@ class RecordingsTest {
                 .map(field -> item.at("/" + field).asText(""))
                 .toArray(String[]::new);
         JsonNode signature =
-                json(((StandInAdyen) playback.standIn).event(signed)).findValue("hmacSignature");
+                json(((FakeAdyen) playback.fake).event(signed)).findValue("hmacSignature");
         item.withObjectProperty("additionalData").set("hmacSignature", signature);
 
         String id = item.path("pspReference").asText();
@@ -368,7 +368,7 @@ class RecordingsTest {
     private static String hearAdyen(Playback playback, TestAccount account, JsonNode item) {
         String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
         playback.noteEvent(body);
-        return Meanings.of(account.readWebhook(playback.standIn.signed(body).headers(), body));
+        return Meanings.of(account.readWebhook(playback.fake.signed(body).headers(), body));
     }
 
     private static void playAdyenReport(Playback playback, Path file) throws IOException {
@@ -426,7 +426,7 @@ class RecordingsTest {
                 }
             }
             // Only unpaid payments are recorded.
-            playback.compareStandIn("EUR", "received", "amountRefunded", "amountChargedBack", "chargebacks");
+            playback.compareFake("EUR", "received", "amountRefunded", "amountChargedBack", "chargebacks");
         }
     }
 
@@ -462,7 +462,7 @@ class RecordingsTest {
                     playEcPayOrder(playback, form, detail, key, iv);
                 }
             }
-            playback.compareStandIn("TWD", "");
+            playback.compareFake("TWD", "");
         }
     }
 
@@ -527,7 +527,7 @@ class RecordingsTest {
                     JSON.valueToTree(Map.of("Status", refusal.path("Status"), "Result", refusal)));
             playback.judge("refusal", tests, DECLINED, send(account, newebPayId(refusal), amount));
             // The recorded payment is not captured yet.
-            playback.compareStandIn("TWD", "", "CloseAmt");
+            playback.compareFake("TWD", "", "CloseAmt");
         }
     }
 
@@ -553,7 +553,7 @@ class RecordingsTest {
             // The reply names no amount, so it proves nothing yet.
             playback.judge(
                     "refund", id, "pending as " + refund.at("/info/refundTransactionId"), send(account, id, refunded));
-            playback.compareStandIn("TWD", "");
+            playback.compareFake("TWD", "");
         }
     }
 
@@ -564,7 +564,7 @@ class RecordingsTest {
     }
 
     private static String send(TestAccount account, String payment, Money amount) {
-        return Meanings.of(account.gateway().send(account.order(payment, amount)));
+        return Meanings.of(account.gateway().send(account.sendRequest(payment, amount)));
     }
 
     private static JsonNode fields(String form) {

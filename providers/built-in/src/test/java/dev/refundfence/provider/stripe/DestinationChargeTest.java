@@ -3,11 +3,11 @@ package dev.refundfence.provider.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,11 +22,11 @@ class DestinationChargeTest {
 
     private static final Money TEN = new Money(1_000, "EUR");
 
-    private static StandInStripe stripe;
+    private static FakeStripe stripe;
 
     @BeforeAll
     static void start() throws IOException {
-        stripe = new StandInStripe();
+        stripe = new FakeStripe();
         stripe.capture("pi_plain", 10_000, "EUR");
         stripe.captureForSeller("pi_nofee", 10_000, "EUR", 0);
         stripe.captureForSeller("pi_fee", 10_000, "EUR", 500);
@@ -49,16 +49,16 @@ class DestinationChargeTest {
     void only_a_transfer_or_fee_that_exists_is_taken_back(
             String payment, String transfer, String fee, boolean reversed, boolean feeRefunded) {
         TestAccount account = account(transfer, fee);
-        CallOrder order = account.order(payment, TEN);
-        var read = (PaymentRead.Described) account.read(order).read();
-        String request = account.gateway().render(order, read);
-        var rendered = new CallOrder(order.key(), "stripe", order.providerKey(), payment, TEN, null, request, null);
+        SendRequest send = account.sendRequest(payment, TEN);
+        var read = (PaymentRead.Described) account.read(send).read();
+        String request = account.gateway().render(send, read);
+        var rendered = new SendRequest(send.key(), "stripe", send.providerKey(), payment, TEN, null, request, null);
 
         assertThat(read.unsupportedReason()).isNull();
         assertThat(account.gateway().send(rendered).outcome()).isInstanceOf(Succeeded.class);
         assertThat(request.contains("reverse_transfer=true")).isEqualTo(reversed);
         assertThat(request.contains("refund_application_fee=true")).isEqualTo(feeRefunded);
-        assertThat(account("false", "false").gateway().isRequestFor(order, request))
+        assertThat(account("false", "false").gateway().isRequestFor(send, request))
                 .as("a resend after the settings have changed")
                 .isTrue();
     }

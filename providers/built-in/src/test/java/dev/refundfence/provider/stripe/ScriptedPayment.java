@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeOrders.error;
-import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static dev.refundfence.provider.stripe.StripeSends.error;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult;
@@ -26,12 +26,12 @@ abstract class ScriptedPayment {
 
     PaymentResult read(long known, String... bodies) {
         return StripePayments.read(
-                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(bodies));
+                StripeSends.query(sendRequest(null).amount(), known < 0 ? null : known), 2, answering(bodies));
     }
 
     PaymentResult readFrom(long known, List<HttpResult> replies) {
         return StripePayments.read(
-                StripeOrders.query(order(null).amount(), known < 0 ? null : known), 2, answering(replies));
+                StripeSends.query(sendRequest(null).amount(), known < 0 ? null : known), 2, answering(replies));
     }
 
     Function<String, HttpResult> answering(List<HttpResult> replies) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandInStripe;
+import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class StripeBalanceTest {
     @Test
     void the_balance_is_shown_in_its_currency_and_left_out_without_the_permission() throws IOException {
-        try (var stripe = new StandInStripe()) {
+        try (var stripe = new FakeStripe()) {
             ProviderGateway gateway =
                     new TestAccount(new StripeProvider(), stripe.address(), stripe.settings()).gateway();
             assertThat(gateway.balance("EUR")).isNull();

@@ -1,12 +1,12 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeOrders.PROVIDER_KEY;
-import static dev.refundfence.provider.stripe.StripeOrders.error;
-import static dev.refundfence.provider.stripe.StripeOrders.gateway;
-import static dev.refundfence.provider.stripe.StripeOrders.known;
-import static dev.refundfence.provider.stripe.StripeOrders.order;
-import static dev.refundfence.provider.stripe.StripeOrders.page;
-import static dev.refundfence.provider.stripe.StripeOrders.refund;
+import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
+import static dev.refundfence.provider.stripe.StripeSends.error;
+import static dev.refundfence.provider.stripe.StripeSends.gateway;
+import static dev.refundfence.provider.stripe.StripeSends.known;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
+import static dev.refundfence.provider.stripe.StripeSends.page;
+import static dev.refundfence.provider.stripe.StripeSends.refund;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +20,7 @@ import com.stripe.net.ApiResource.RequestMethod;
 import com.stripe.net.FormEncoder;
 import com.stripe.param.RefundCreateParams;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
@@ -51,26 +51,26 @@ class StripeGatewayTest {
 
     @Test
     void the_request_names_the_version_the_payment_the_amount_and_our_keys() {
-        String request = gateway(UNREACHABLE).render(order(null));
+        String request = gateway(UNREACHABLE).render(sendRequest(null));
 
         assertThat(request).startsWith("Stripe-Version: " + Stripe.API_VERSION + "\n\n");
         assertThat(request.substring(request.indexOf("\n\n") + 2).split("&"))
                 .containsExactlyInAnyOrder(FORM.split("&"));
-        assertThat(gateway(UNREACHABLE).render(order("pi_1", new Money(2790, "ISK"), null)))
+        assertThat(gateway(UNREACHABLE).render(sendRequest("pi_1", new Money(2790, "ISK"), null)))
                 .contains("amount=279000");
     }
 
     @Test
     void the_form_has_the_parameters_that_stripes_own_library_writes() {
-        CallOrder order = order(null);
+        SendRequest send = sendRequest(null);
         RefundCreateParams library = RefundCreateParams.builder()
-                .setPaymentIntent(order.providerPaymentId())
-                .setAmount(order.amount().minor())
-                .putMetadata("provider_key", order.providerKey().value())
-                .putMetadata("operation_key", order.key().operationKey().value())
+                .setPaymentIntent(send.providerPaymentId())
+                .setAmount(send.amount().minor())
+                .putMetadata("provider_key", send.providerKey().value())
+                .putMetadata("operation_key", send.key().operationKey().value())
                 .build();
 
-        assertThat(StripeRequest.of(order, new RefundLabels("", ""), Split.NONE)
+        assertThat(StripeRequest.of(send, new RefundLabels("", ""), Split.NONE)
                         .form()
                         .split("&"))
                 .containsExactlyInAnyOrder(
@@ -83,14 +83,14 @@ class StripeGatewayTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway(UNREACHABLE).requirePaymentId(payment));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> gateway(UNREACHABLE).render(order(payment, new Money(1, "EUR"), null)))
+                .isThrownBy(() -> gateway(UNREACHABLE).render(sendRequest(payment, new Money(1, "EUR"), null)))
                 .withMessageContaining("provider_payment_id");
     }
 
     @Test
     void a_resend_is_what_was_stored_to_the_byte_and_under_its_version() throws IOException {
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
-            gateway(server.address()).send(order("Stripe-Version: 2020-08-27\n\nas=it&was=then"));
+            gateway(server.address()).send(sendRequest("Stripe-Version: 2020-08-27\n\nas=it&was=then"));
 
             assertThat(server.requests())
                     .singleElement()
@@ -131,9 +131,9 @@ class StripeGatewayTest {
     private static List<String> requestsOf(Reaction reaction) throws IOException {
         RawServer server = new RawServer(reaction);
         ProviderGateway gateway = gateway(server.address());
-        ProviderOutcome sent = gateway.send(order(gateway.render(order(null)))).outcome();
+        ProviderOutcome sent = gateway.send(sendRequest(gateway.render(sendRequest(null)))).outcome();
         ProviderOutcome lookedUp =
-                gateway.lookUp(order(null), LookupWay.LIST_BY_PAYMENT).outcome();
+                gateway.lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT).outcome();
         server.close();
 
         assertThat(List.of(sent, lookedUp))
@@ -157,7 +157,7 @@ class StripeGatewayTest {
         String others = refund("succeeded").replace("re_1", "re_9").replace(PROVIDER_KEY.value(), "anothers");
         try (RawServer server = new RawServer(answering(200, page(true, others)))) {
             assertThat(gateway(server.address())
-                            .lookUp(order(null), LookupWay.LIST_BY_PAYMENT)
+                            .lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT)
                             .outcome())
                     .isEqualTo(new Unknown("list_too_long"));
             assertThat(server.requests()).hasSize(2);
@@ -174,7 +174,7 @@ class StripeGatewayTest {
         refunds[99] = refund("succeeded").replace("re_1", "re_2");
         try (RawServer server = new RawServer(answering(200, page(false, refunds)))) {
             assertThat(gateway(server.address())
-                            .lookUp(order(null), LookupWay.LIST_BY_PAYMENT)
+                            .lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT)
                             .outcome())
                     .isEqualTo(new Succeeded("re_2"));
         }
@@ -193,8 +193,8 @@ class StripeGatewayTest {
         ProviderGateway stripe = gateway(UNREACHABLE);
         String stored = "Stripe-Version: 2020-08-27\n\n" + FORM;
 
-        assertThat(List.of(stored, stripe.render(order(null))))
-                .allMatch(text -> stripe.isRequestFor(order(null), text));
+        assertThat(List.of(stored, stripe.render(sendRequest(null))))
+                .allMatch(text -> stripe.isRequestFor(sendRequest(null), text));
         assertThat(List.of(
                         stored.replace("pi_1", "pi_2"),
                         stored.replace("amount=1500&", ""),
@@ -202,7 +202,7 @@ class StripeGatewayTest {
                         stored + "\n&amount=9",
                         stored.replace("27", "27\nStripe-Account: acct_2"),
                         FORM))
-                .noneMatch(text -> stripe.isRequestFor(order(null), text));
+                .noneMatch(text -> stripe.isRequestFor(sendRequest(null), text));
     }
 
     @ParameterizedTest
@@ -211,7 +211,7 @@ class StripeGatewayTest {
         assertThat(StripeBody.parse(refund("succeeded").replace("re_1", id)).entry())
                 .isNull();
         try (RawServer server = new RawServer(answering(200, refund("succeeded")))) {
-            gateway(server.address()).lookUp(StripeOrders.known(id), LookupWay.PROVIDER_ID);
+            gateway(server.address()).lookUp(StripeSends.known(id), LookupWay.PROVIDER_ID);
             gateway(server.address()).find(id);
             assertThat(server.requests()).isEmpty();
         }
@@ -222,7 +222,7 @@ class StripeGatewayTest {
         try (RawServer server = new RawServer(
                 answering(200, refund("requires_action")),
                 answering(200, refund("succeeded")),
-                answering(404, StripeOrders.error("invalid_request_error", "resource_missing", "id")),
+                answering(404, StripeSends.error("invalid_request_error", "resource_missing", "id")),
                 answering(404, "<html>"))) {
             ProviderGateway stripe = gateway(server.address());
 

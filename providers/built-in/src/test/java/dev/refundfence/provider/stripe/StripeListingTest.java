@@ -1,9 +1,9 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeOrders.PROVIDER_KEY;
-import static dev.refundfence.provider.stripe.StripeOrders.order;
-import static dev.refundfence.provider.stripe.StripeOrders.page;
-import static dev.refundfence.provider.stripe.StripeOrders.refund;
+import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
+import static dev.refundfence.provider.stripe.StripeSends.page;
+import static dev.refundfence.provider.stripe.StripeSends.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult.Replied;
@@ -32,7 +32,7 @@ class StripeListingTest {
 
     private static ProviderResult read(String... pages) {
         Deque<String> left = new ArrayDeque<>(List.of(pages));
-        return StripeReplies.fromList(order(null), pages.length, last -> new Replied(200, Map.of(), left.remove()));
+        return StripeReplies.fromList(sendRequest(null), pages.length, last -> new Replied(200, Map.of(), left.remove()));
     }
 
     @Test

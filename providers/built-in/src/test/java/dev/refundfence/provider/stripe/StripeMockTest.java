@@ -1,10 +1,10 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeOrders.order;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
@@ -58,7 +58,7 @@ class StripeMockTest {
                 .map(line -> line.substring(line.lastIndexOf(':') + 1).strip())
                 .findFirst()
                 .orElseThrow();
-        gateway = StripeOrders.gateway(URI.create("http://127.0.0.1:" + port));
+        gateway = StripeSends.gateway(URI.create("http://127.0.0.1:" + port));
     }
 
     @AfterAll
@@ -68,36 +68,36 @@ class StripeMockTest {
 
     @Test
     void a_refund_is_taken_and_its_answer_understood() {
-        CallOrder order = order("pi_1", new Money(1500, "USD"), null);
-        ProviderResult reply = gateway.send(order("pi_1", new Money(1500, "USD"), gateway.render(order)));
+        SendRequest send = sendRequest("pi_1", new Money(1500, "USD"), null);
+        ProviderResult reply = gateway.send(sendRequest("pi_1", new Money(1500, "USD"), gateway.render(send)));
 
         assertThat(reply.outcome()).isInstanceOf(Succeeded.class);
-        assertThat(reply.reply().amount()).isEqualTo(order.amount());
+        assertThat(reply.reply().amount()).isEqualTo(send.amount());
     }
 
     @Test
     void a_charge_without_a_payment_intent_is_found_listed_and_refunded() throws Exception {
-        CallOrder order = order("ch_1", new Money(1500, "USD"), null);
+        SendRequest send = sendRequest("ch_1", new Money(1500, "USD"), null);
 
         assertThat(gateway.findPayment("ch_1").providerPaymentId()).isEqualTo("ch_1");
-        assertThat(gateway.lookUp(order, LookupWay.LIST_BY_PAYMENT).reply().payload()).contains("\"object\":\"list\"");
-        assertThat(gateway.send(order("ch_1", order.amount(), gateway.render(order)))
+        assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).reply().payload()).contains("\"object\":\"list\"");
+        assertThat(gateway.send(sendRequest("ch_1", send.amount(), gateway.render(send)))
                         .outcome())
                 .isInstanceOf(Succeeded.class);
     }
 
     @Test
     void a_payment_is_read() {
-        assertThat(gateway.readPayment(StripeOrders.query(new Money(1500, "USD"), 0L))
+        assertThat(gateway.readPayment(StripeSends.query(new Money(1500, "USD"), 0L))
                         .read())
                 .isInstanceOf(PaymentRead.Described.class);
     }
 
     @Test
     void its_lists_and_refunds_are_read_and_are_not_ours() {
-        assertThat(gateway.lookUp(StripeOrders.known("re_1"), LookupWay.PROVIDER_ID).outcome())
+        assertThat(gateway.lookUp(StripeSends.known("re_1"), LookupWay.PROVIDER_ID).outcome())
                 .isInstanceOf(Mismatch.class);
-        assertThat(gateway.lookUp(order(null), LookupWay.LIST_BY_PAYMENT).reply().payload())
+        assertThat(gateway.lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT).reply().payload())
                 .contains("\"object\":\"list\"");
     }
 }

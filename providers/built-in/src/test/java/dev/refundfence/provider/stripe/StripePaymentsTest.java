@@ -1,8 +1,8 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeOrders.error;
-import static dev.refundfence.provider.stripe.StripeOrders.order;
-import static dev.refundfence.provider.stripe.StripeOrders.page;
+import static dev.refundfence.provider.stripe.StripeSends.error;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
+import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -127,7 +127,7 @@ class StripePaymentsTest extends ScriptedPayment {
     void a_total_of_zero_is_listed_only_if_our_books_have_refunds() {
         String intent = intent(9000, 0, false);
 
-        assertThat(read(1500, intent, page(false, StripeOrders.failed("declined")))
+        assertThat(read(1500, intent, page(false, StripeSends.failed("declined")))
                         .refunds())
                 .map(event -> event.refund().status())
                 .containsExactly(Status.FAILED);
@@ -185,7 +185,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_released_rest_of_this_refunds_amount_may_be_a_real_refund_and_explains_nothing() {
-        long amount = StripeOrders.order(null).amount().minor();
+        long amount = StripeSends.sendRequest(null).amount().minor();
 
         PaymentResult result = read(0, intent(9000 + amount, amount, false), page(false, byHand("" + amount)));
 
@@ -265,7 +265,7 @@ class StripePaymentsTest extends ScriptedPayment {
         String pending = rest.replace("succeeded", "pending");
 
         assertThat(List.of(
-                        found(StripeOrders.refund("succeeded")),
+                        found(StripeSends.refund("succeeded")),
                         found(rest.replace("pi_1", "../x")),
                         found(rest, intent(10001, 1000, false)),
                         found(rest, intent, page(false)),
@@ -288,14 +288,14 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     private List<String> lookedUp(String... bodies) {
-        return StripePayments.lookUp(order(null), 2, answering(bodies)).reports().stream()
+        return StripePayments.lookUp(sendRequest(null), 2, answering(bodies)).reports().stream()
                 .map(ProviderEvent::id)
                 .toList();
     }
 
     @Test
     void a_follow_up_always_lists_the_refunds_and_gives_no_new_hint() {
-        String failed = StripeOrders.failed("charge_for_pending_refund_disputed");
+        String failed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(read(-1, intent(9000, 500, false), page(false, byHand("500"), failed))
                         .refunds())
@@ -308,7 +308,7 @@ class StripePaymentsTest extends ScriptedPayment {
     @Test
     void a_total_that_may_be_the_released_rest_is_listed_although_it_equals_the_books() {
         PaymentResult result =
-                read(1500, intent(10500, 1500, false), page(false, StripeOrders.failed("lost_card"), byHand("1500")));
+                read(1500, intent(10500, 1500, false), page(false, StripeSends.failed("lost_card"), byHand("1500")));
 
         assertThat(result.refunds()).hasSize(1);
     }
@@ -334,7 +334,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_listed_refund_with_the_key_that_is_about_to_be_sent_is_noticed() {
-        assertThat(shown(read(0, intent(9000, 1500, false), page(false, StripeOrders.refund("succeeded"))))
+        assertThat(shown(read(0, intent(9000, 1500, false), page(false, StripeSends.refund("succeeded"))))
                         .coverage())
                 .isEqualTo(RefundCoverage.CONTAINS_THIS_REFUND);
     }

@@ -1,7 +1,7 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeOrders.error;
-import static dev.refundfence.provider.stripe.StripeOrders.page;
+import static dev.refundfence.provider.stripe.StripeSends.error;
+import static dev.refundfence.provider.stripe.StripeSends.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult;

@@ -1,8 +1,8 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeOrders.error;
-import static dev.refundfence.provider.stripe.StripeOrders.order;
-import static dev.refundfence.provider.stripe.StripeOrders.refund;
+import static dev.refundfence.provider.stripe.StripeSends.error;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
+import static dev.refundfence.provider.stripe.StripeSends.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -31,12 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StripeRepliesTest {
 
     private static ProviderOutcome sent(int status, String body) {
-        return StripeReplies.sendResult(order(null), new Replied(status, Map.of(), body))
+        return StripeReplies.sendResult(sendRequest(null), new Replied(status, Map.of(), body))
                 .outcome();
     }
 
     private static ProviderOutcome lookedUp(int status, String body) {
-        return StripeReplies.lookUpResult(order(null), new Replied(status, Map.of(), body))
+        return StripeReplies.lookUpResult(sendRequest(null), new Replied(status, Map.of(), body))
                 .outcome();
     }
 
@@ -59,7 +59,7 @@ class StripeRepliesTest {
             "next_action":{"type":"display_details","display_details":{"expires_at":1800000000,\
             "email_sent":{"email_sent_to":"private@example.org"}}},"created"\
             """);
-        ProviderResult result = StripeReplies.sendResult(order(null), new Replied(200, Map.of(), body));
+        ProviderResult result = StripeReplies.sendResult(sendRequest(null), new Replied(200, Map.of(), body));
 
         assertThat(result.outcome())
                 .isEqualTo(new Pending("re_1", "waits for the customer's bank details until 2027-01-15T08:00:00Z"));
@@ -84,7 +84,7 @@ class StripeRepliesTest {
     void a_refusal_that_says_that_money_has_left_is_a_hint(int status, String code, String message, boolean hint) {
         String body = error("invalid_request_error", code, "").replace("private", message);
 
-        assertThat(StripeReplies.sendResult(order(null), new Replied(status, Map.of(), body))
+        assertThat(StripeReplies.sendResult(sendRequest(null), new Replied(status, Map.of(), body))
                         .reply()
                         .hint())
                 .isEqualTo(hint ? new PaymentHint(List.of("pi_1"), null) : null);
@@ -93,9 +93,9 @@ class StripeRepliesTest {
     @ParameterizedTest
     @CsvSource({"charge_for_pending_refund_disputed, true", "declined, false"})
     void a_failure_because_of_a_dispute_is_a_hint(String reason, boolean hint) {
-        Replied failed = new Replied(200, Map.of(), StripeOrders.failed(reason));
+        Replied failed = new Replied(200, Map.of(), StripeSends.failed(reason));
 
-        assertThat(StripeReplies.lookUpResult(order(null), failed).reply().hint())
+        assertThat(StripeReplies.lookUpResult(sendRequest(null), failed).reply().hint())
                 .isEqualTo(hint ? new PaymentHint(List.of("pi_1", "ch_1"), null) : null);
     }
 
@@ -114,8 +114,8 @@ class StripeRepliesTest {
         "1500, 1499, amount 14.99 EUR",
         "\"provider_key\":\", \"provider_key\":\"x, key x"
     })
-    void a_refund_that_is_not_as_ordered_is_a_mismatch(String ordered, String reported, String what) {
-        String body = refund("succeeded").replace(ordered, reported);
+    void a_refund_that_is_not_as_requested_is_a_mismatch(String requested, String reported, String what) {
+        String body = refund("succeeded").replace(requested, reported);
 
         assertThat(sent(200, body))
                 .isInstanceOfSatisfying(
@@ -162,7 +162,7 @@ class StripeRepliesTest {
         Replied limited =
                 new Replied(429, Map.of("retry-after", "7"), error("invalid_request_error", "rate_limit", ""));
 
-        assertThat(StripeReplies.sendResult(order(null), limited).outcome())
+        assertThat(StripeReplies.sendResult(sendRequest(null), limited).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
         assertThat(sent(401, error("invalid_request_error", "api_key_expired", "")))
                 .isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
@@ -201,9 +201,9 @@ class StripeRepliesTest {
 
     @Test
     void evidence_names_the_refund_and_has_no_personal_data() {
-        ProviderResult done = StripeReplies.sendResult(order(null), new Replied(200, Map.of(), refund("succeeded")));
+        ProviderResult done = StripeReplies.sendResult(sendRequest(null), new Replied(200, Map.of(), refund("succeeded")));
         ProviderResult refused = StripeReplies.sendResult(
-                order(null), new Replied(400, Map.of(), error("invalid_request_error", "charge_disputed", "charge")));
+                sendRequest(null), new Replied(400, Map.of(), error("invalid_request_error", "charge_disputed", "charge")));
 
         assertThat(done.reply().amount()).isEqualTo(new Money(1500, "EUR"));
         assertThat(done.reply().statusWord()).isEqualTo("succeeded");

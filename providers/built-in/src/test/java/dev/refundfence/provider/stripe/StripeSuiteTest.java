@@ -45,17 +45,17 @@ class StripeSuiteTest extends ProviderSuite {
 
     @Override
     protected Reaction found(LookupWay way, RefundCase reported) {
-        return way == LookupWay.PROVIDER_ID ? reply(reported) : answering(200, StripeOrders.page(false, refund(reported)));
+        return way == LookupWay.PROVIDER_ID ? reply(reported) : answering(200, StripeSends.page(false, refund(reported)));
     }
 
     @Override
     protected Reaction notFound(LookupWay way) {
-        return answering(200, StripeOrders.page(false));
+        return answering(200, StripeSends.page(false));
     }
 
     @Override
     protected String rejectionBody(int status) {
-        return StripeOrders.error("invalid_request_error", "", "");
+        return StripeSends.error("invalid_request_error", "", "");
     }
 
     @Override
@@ -65,7 +65,7 @@ class StripeSuiteTest extends ProviderSuite {
 
     @Override
     protected Reaction refusal() {
-        return answering(400, StripeOrders.error("invalid_request_error", "charge_already_refunded", "charge"));
+        return answering(400, StripeSends.error("invalid_request_error", "charge_already_refunded", "charge"));
     }
 
     @Override
@@ -90,7 +90,7 @@ class StripeSuiteTest extends ProviderSuite {
     }
 
     private static String refund(RefundCase reported) {
-        String done = StripeOrders.refund("succeeded").replace("private", PERSONAL_DATA);
+        String done = StripeSends.refund("succeeded").replace("private", PERSONAL_DATA);
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("succeeded", "pending");

@@ -1,8 +1,8 @@
 package dev.refundfence.provider.stripe;
 
-import static dev.refundfence.provider.stripe.StripeOrders.PROVIDER_KEY;
-import static dev.refundfence.provider.stripe.StripeOrders.order;
-import static dev.refundfence.provider.stripe.StripeOrders.refund;
+import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
+import static dev.refundfence.provider.stripe.StripeSends.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -124,8 +124,8 @@ class StripeWebhooksTest {
 
         assertThat(event.id()).isEqualTo("evt_1");
         assertThat(event.refundRef()).isEqualTo(new ProviderEvent.RefundRef(PROVIDER_KEY.value(), "re_1"));
-        assertThat(event.outcomeFor().apply(order(null))).isEqualTo(new Succeeded("re_1"));
-        assertThat(event(body(type, refund("failed"))).outcomeFor().apply(order(null)))
+        assertThat(event.outcomeFor().apply(sendRequest(null))).isEqualTo(new Succeeded("re_1"));
+        assertThat(event(body(type, refund("failed"))).outcomeFor().apply(sendRequest(null)))
                 .isEqualTo(new Failed("re_1", "failed"));
     }
 
@@ -173,7 +173,7 @@ class StripeWebhooksTest {
 
     @Test
     void an_event_with_a_refund_carries_its_hint() {
-        String disputed = StripeOrders.failed("charge_for_pending_refund_disputed");
+        String disputed = StripeSends.failed("charge_for_pending_refund_disputed");
 
         assertThat(List.of(
                         body("charge.refunded", charge(9000, 2000, refund("succeeded"))),
@@ -233,7 +233,7 @@ class StripeWebhooksTest {
 
         assertThat(event.id()).isNotEmpty();
         assertThat(event.refundRef()).isEqualTo(ProviderEvent.RefundRef.NONE);
-        assertThat(event.outcomeFor().apply(order(null))).isEqualTo(new Unknown("unreadable_event"));
+        assertThat(event.outcomeFor().apply(sendRequest(null))).isEqualTo(new Unknown("unreadable_event"));
     }
 
     @Test

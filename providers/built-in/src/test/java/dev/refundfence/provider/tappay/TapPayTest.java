@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -23,8 +23,8 @@ import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.standin.StandIn;
-import dev.refundfence.standin.StandInTapPay;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeTapPay;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What only TapPay has, against its stand-in and against written replies. */
+/** What only TapPay has, against its fake and against written replies. */
 class TapPayTest {
 
     private static final String PAYMENT = "D1";
@@ -53,12 +53,12 @@ class TapPayTest {
     private static final String PARTLY_REFUNDED = page(2, true, 20);
 
     private final TapPayProvider type = new TapPayProvider();
-    private StandInTapPay tapPay;
+    private FakeTapPay tapPay;
     private TestAccount account;
 
     @BeforeEach
     void start() throws IOException {
-        tapPay = new StandInTapPay();
+        tapPay = new FakeTapPay();
         account = new TestAccount(type, tapPay.address(), tapPay.settings());
         tapPay.capture(PAYMENT, PAID.minor(), "TWD");
     }
@@ -70,9 +70,9 @@ class TapPayTest {
 
     @Test
     void a_refund_goes_out_in_dollars_and_is_read_back_in_minor_units() {
-        assertThat(account.order(PAYMENT, PAID).sentRequest()).isEqualTo("{\"rec_trade_id\":\"D1\",\"amount\":1500}");
+        assertThat(account.sendRequest(PAYMENT, PAID).sentRequest()).isEqualTo("{\"rec_trade_id\":\"D1\",\"amount\":1500}");
 
-        ProviderResult result = account.gateway().send(account.order(PAYMENT, TWENTY));
+        ProviderResult result = account.gateway().send(account.sendRequest(PAYMENT, TWENTY));
 
         assertThat(result.outcome()).isEqualTo(new Succeeded("DR0"));
         assertThat(result.reply().amount()).isEqualTo(TWENTY);
@@ -84,8 +84,8 @@ class TapPayTest {
 
     @Test
     void cents_other_currencies_and_other_ids_are_refused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(1_550, "TWD")));
-        assertThatIllegalArgumentException().isThrownBy(() -> account.order(PAYMENT, new Money(1_500, "USD")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(1_550, "TWD")));
+        assertThatIllegalArgumentException().isThrownBy(() -> account.sendRequest(PAYMENT, new Money(1_500, "USD")));
         assertThat(TestAccount.currencies().stream().filter(account.gateway()::supportsCurrency))
                 .containsExactly("TWD");
         for (String id : List.of("", "order-1", "D".repeat(21), "D1\"")) {
@@ -96,18 +96,18 @@ class TapPayTest {
 
     @Test
     void a_refusal_before_the_capture_uses_the_key_up_and_the_next_send_has_another() {
-        CallOrder order = account.order(PAYMENT, TWENTY);
+        SendRequest send = account.sendRequest(PAYMENT, TWENTY);
         tapPay.authorise(PAYMENT, PAID.minor());
         assertThat(total().capture()).isEqualTo(Capture.AWAITED);
 
-        ProviderResult early = account.gateway().send(order);
+        ProviderResult early = account.gateway().send(send);
         assertThat(early.outcome()).isEqualTo(unclear("10024"));
         assertThat(early.reply().providerRefundId()).isNull();
 
         tapPay.capture(PAYMENT, PAID.minor(), "TWD");
-        assertThat(send(order, 0)).isEqualTo(new Unknown("code_6002"));
-        assertThat(send(order, 1)).isInstanceOf(Succeeded.class);
-        assertThat(send(order, 1)).isEqualTo(new Unknown("code_6002"));
+        assertThat(send(send, 0)).isEqualTo(new Unknown("code_6002"));
+        assertThat(send(send, 1)).isInstanceOf(Succeeded.class);
+        assertThat(send(send, 1)).isEqualTo(new Unknown("code_6002"));
         assertThat(tapPay.moved(PAYMENT)).containsExactly(2_000L);
     }
 
@@ -126,7 +126,7 @@ class TapPayTest {
     @Test
     void a_lost_reply_shows_late_in_the_total() {
         tapPay.setDelays(Duration.ZERO, Duration.ofHours(1));
-        tapPay.injectFaults(PAYMENT, StandIn.Fault.REPLY_IS_LOST);
+        tapPay.injectFaults(PAYMENT, FakeProvider.Fault.REPLY_IS_LOST);
 
         assertThat(send(TWENTY)).isInstanceOf(Unknown.class);
         assertThat(total().minor()).isZero();
@@ -139,7 +139,7 @@ class TapPayTest {
 
     @Test
     void a_wrong_amount_is_a_mismatch_and_nothing_is_refunded_beyond_the_payment() {
-        tapPay.injectFaults(PAYMENT, StandIn.Fault.WRONG_AMOUNT);
+        tapPay.injectFaults(PAYMENT, FakeProvider.Fault.WRONG_AMOUNT);
 
         assertThat(send(TWENTY)).isEqualTo(new Mismatch("amount 21.00 TWD (DR0)"));
         assertThat(send(PAID)).isEqualTo(unclear("10051"));
@@ -155,7 +155,7 @@ class TapPayTest {
         assertThat(reason(with("merchant-id", "another_ESUN").read(PAYMENT, PAID)))
                 .isEqualTo(StopReason.PAYMENT_NOT_FOUND);
         assertThat(reason(account.read("D2", PAID))).isEqualTo(StopReason.PAYMENT_NOT_FOUND);
-        tapPay.violate(StandIn.ContractViolation.REFUSES_CREDENTIALS);
+        tapPay.violate(FakeProvider.ContractViolation.REFUSES_CREDENTIALS);
         assertThat(send(TWENTY)).isEqualTo(new NotSent(StopReason.CREDENTIALS_REFUSED));
     }
 
@@ -270,7 +270,7 @@ class TapPayTest {
         String key = tapPay.settings().get("partner-key");
         String echo = "{\"status\":80,\"msg\":\"%1$s\",\"partner_key\":\"%1$s\"}".formatted(key);
 
-        assertThat(List.of(account.order(PAYMENT, TWENTY), sent(200, echo), read(echo), total())
+        assertThat(List.of(account.sendRequest(PAYMENT, TWENTY), sent(200, echo), read(echo), total())
                         .toString())
                 .doesNotContain(key)
                 .doesNotContain("A Customer");
@@ -283,9 +283,9 @@ class TapPayTest {
         "https://sandbox.tappaysdk.com.example.com, live, test"
     })
     void the_account_names_the_merchant_and_the_mode(URI address, String mode, String otherMode) {
-        assertThat(type.isTest(settings(address, "standIn_CTBC/" + mode))).isEqualTo(mode.equals("test"));
-        assertThat(type.validate(settings(address, "standIn_CTBC/" + mode))).isEmpty();
-        for (String wrong : List.of("standIn_CTBC/" + otherMode, "another_ESUN/" + mode, ProviderSettings.NO_ACCOUNT)) {
+        assertThat(type.isTest(settings(address, "ourFake_CTBC/" + mode))).isEqualTo(mode.equals("test"));
+        assertThat(type.validate(settings(address, "ourFake_CTBC/" + mode))).isEmpty();
+        for (String wrong : List.of("ourFake_CTBC/" + otherMode, "another_ESUN/" + mode, ProviderSettings.NO_ACCOUNT)) {
             assertThat(type.validate(settings(address, wrong)))
                     .singleElement()
                     .asString()
@@ -323,12 +323,12 @@ class TapPayTest {
     }
 
     private ProviderOutcome send(Money amount) {
-        return send(account.order(PAYMENT, amount), 0);
+        return send(account.sendRequest(PAYMENT, amount), 0);
     }
 
-    private ProviderOutcome send(CallOrder order, int refusedBefore) {
+    private ProviderOutcome send(SendRequest send, int refusedBefore) {
         return account.gateway()
-                .send(order, new SendContext(Instant.EPOCH, refusedBefore))
+                .send(send, new SendContext(Instant.EPOCH, refusedBefore))
                 .outcome();
     }
 
@@ -339,7 +339,7 @@ class TapPayTest {
     private ProviderResult sent(int status, String reply) throws IOException {
         try (var server = new RawServer(answering(status, reply))) {
             var scripted = new TestAccount(type, server.address(), tapPay.settings());
-            return scripted.gateway().send(scripted.order(PAYMENT, TWENTY));
+            return scripted.gateway().send(scripted.sendRequest(PAYMENT, TWENTY));
         }
     }
 

@@ -3,8 +3,8 @@ package dev.refundfence.provider.testkit;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.core.Caller;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
@@ -60,24 +60,24 @@ public abstract class ProviderFixture {
         return ProviderSettings.NO_ACCOUNT;
     }
 
-    /** The provider's id of the payment that {@link #order} refunds. */
+    /** The provider's id of the payment that {@link #sendRequest} refunds. */
     protected abstract String paymentId();
 
-    /** The amount of {@link #order}: 15.00 EUR unless overridden. */
+    /** The amount of {@link #sendRequest}: 15.00 EUR unless overridden. */
     protected Money amount() {
         return new Money(1500, "EUR");
     }
 
     /** The refund that all of the fixture's messages are about. */
-    protected final CallOrder order() {
-        var key = new RefundKey(new Scope("shop"), new OperationKey("refund-1"));
-        return new CallOrder(
+    protected final SendRequest sendRequest() {
+        var key = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
+        return new SendRequest(
                 key, type().name(), type().contract().key().keyOf(key), paymentId(), amount(), null, null, null);
     }
 
-    /** The query with which the payment is read before {@link #order} is sent. The refund is for the whole payment. */
+    /** The query with which the payment is read before {@link #sendRequest} is sent. The refund is for the whole payment. */
     protected final PaymentQuery query() {
-        return new PaymentQuery(type().name(), account(), paymentId(), amount(), order().providerKey(), 0L, amount());
+        return new PaymentQuery(type().name(), account(), paymentId(), amount(), sendRequest().providerKey(), 0L, amount());
     }
 
     /**

@@ -6,7 +6,7 @@ import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -60,7 +60,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     private static final Duration SHORT_TIMEOUT = Duration.ofMillis(200);
 
     /** A send or a look-up. */
-    private interface Call extends BiFunction<ProviderGateway, CallOrder, ProviderResult> {}
+    private interface Call extends BiFunction<ProviderGateway, SendRequest, ProviderResult> {}
 
     /** The result of one call, and the requests that the provider received. */
     private record Exchange(ProviderResult result, List<String> requests) {
@@ -73,7 +73,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     @TestFactory
     public final List<DynamicTest> keeps_its_contract() {
         Map<String, Executable> cases = new LinkedHashMap<>();
-        cases.put("its settings have no fault, and missing credentials are one", this::checkSettings);
+        cases.put("its settings are valid, and missing credentials are one", this::checkSettings);
         cases.put("a request is rendered the same each time, without secrets", this::checkRendering);
         cases.put("a success can be proven", this::checkSuccessIsProvable);
         cases.put("it implements what its contract promises", this::checkOverrides);
@@ -107,8 +107,8 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private void checkRendering() {
-        assertThat(gateway(UNREACHABLE, SHORT_TIMEOUT).render(order()))
-                .isEqualTo(gateway(UNREACHABLE, LONG_TIMEOUT).render(order()))
+        assertThat(gateway(UNREACHABLE, SHORT_TIMEOUT).render(sendRequest()))
+                .isEqualTo(gateway(UNREACHABLE, LONG_TIMEOUT).render(sendRequest()))
                 .doesNotContain(credentials().values());
     }
 
@@ -141,7 +141,7 @@ public abstract class ProviderSuite extends ProviderFixture {
             cases.put(
                     "a send has our key",
                     () -> assertThat(send(refusal()).requests().getFirst())
-                            .contains(order().providerKey().value()));
+                            .contains(sendRequest().providerKey().value()));
         }
         cases.put(
                 "a final refusal is declined",
@@ -189,7 +189,7 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void addLookUps(Map<String, Executable> cases, LookupWay way) {
         String name = "a look-up by " + way;
         Call lookUp =
-                (gateway, order) -> gateway.lookUp(way == LookupWay.PROVIDER_ID ? rendered(gateway, refundId()) : order, way);
+                (gateway, send) -> gateway.lookUp(way == LookupWay.PROVIDER_ID ? rendered(gateway, refundId()) : send, way);
         addCalls(cases, name, lookUp, reported -> found(way, reported));
         if (way == LookupWay.PROVIDER_ID) {
             cases.put("any refund is found by its id, and by no other", this::checkFind);
@@ -204,14 +204,14 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkFind() {
         String id = refundId();
         Reaction done = foundWithoutPayment();
-        assertThat(exchange((gateway, order) -> gateway.find(id), done, LONG_TIMEOUT)
+        assertThat(exchange((gateway, send) -> gateway.find(id), done, LONG_TIMEOUT)
                         .result()
                         .reports())
                 .singleElement()
                 .extracting(ProviderEvent::refund)
                 .extracting(ReportedRefund::providerRefundId, ReportedRefund::amount)
                 .containsExactly(id, amount());
-        assertThat(exchange((gateway, order) -> gateway.find(id + "0"), done, LONG_TIMEOUT)
+        assertThat(exchange((gateway, send) -> gateway.find(id + "0"), done, LONG_TIMEOUT)
                         .result()
                         .reports())
                 .isEmpty();
@@ -308,10 +308,10 @@ public abstract class ProviderSuite extends ProviderFixture {
                 ProviderEvent event = readAuthenticEvent(event(reported));
                 // An unreadable webhook is stored whole, with its personal data, so its payload is not checked.
                 Reply evidence = event.isUnreadable() ? new Reply("", null, "") : event.reply();
-                check(reported, event.outcomeFor().apply(order()), evidence);
+                check(reported, event.outcomeFor().apply(sendRequest()), evidence);
                 if (reported == RefundCase.DONE) {
                     assertThat(event.refundRef().providerKey())
-                            .isEqualTo(order().providerKey().value());
+                            .isEqualTo(sendRequest().providerKey().value());
                 }
             });
         }
@@ -334,7 +334,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                     ProviderEvent event = readAuthenticEvent(body);
                     assertThat(event.id()).isNotEmpty();
                     assertThat(event.reply().payload()).isEqualTo(body);
-                    assertThat(event.outcomeFor().apply(order())).isInstanceOf(Unknown.class);
+                    assertThat(event.outcomeFor().apply(sendRequest())).isInstanceOf(Unknown.class);
                 }
             }
         });
@@ -409,16 +409,16 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private CallOrder rendered(ProviderGateway gateway, @Nullable String refundId) {
-        CallOrder order = order();
-        return new CallOrder(
-                order.key(),
-                order.provider(),
-                order.providerKey(),
+    private SendRequest rendered(ProviderGateway gateway, @Nullable String refundId) {
+        SendRequest send = sendRequest();
+        return new SendRequest(
+                send.key(),
+                send.provider(),
+                send.providerKey(),
                 paymentId(),
                 amount(),
                 refundId,
-                gateway.render(order),
+                gateway.render(send),
                 null);
     }
 

@@ -4,8 +4,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Scope;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.core.Caller;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** An adapter and a webhook reader for one account at a stand-in, for a provider's own tests. */
+/** An adapter and a webhook reader for one account at a fake, for a provider's own tests. */
 public final class TestAccount {
 
     /** The connect and read time-out. It is so long that a slow machine causes no time-out. */
@@ -58,24 +58,24 @@ public final class TestAccount {
     }
 
     /** A refund under a new random key, with its provider request already rendered, ready to be sent. */
-    public CallOrder order(String payment, Money amount) {
-        return order(payment, amount, CallOrder.ShopFields.NONE);
+    public SendRequest sendRequest(String payment, Money amount) {
+        return sendRequest(payment, amount, SendRequest.CallerFields.NONE);
     }
 
-    /** Like {@link #order(String, Money)}, with these fields of the caller's refund request. */
-    public CallOrder order(String payment, Money amount, CallOrder.ShopFields fields) {
+    /** Like {@link #sendRequest(String, Money)}, with these fields of the caller's refund request. */
+    public SendRequest sendRequest(String payment, Money amount, SendRequest.CallerFields fields) {
         var key = new RefundKey(
-                new Scope("shop"), new OperationKey(UUID.randomUUID().toString()));
+                new Caller("shop"), new OperationKey(UUID.randomUUID().toString()));
         ProviderKey ours = type.contract().key().keyOf(key);
         String request =
-                gateway.render(new CallOrder(key, type.name(), ours, payment, amount, null, null, null, fields));
-        return new CallOrder(key, type.name(), ours, payment, amount, null, request, null, fields);
+                gateway.render(new SendRequest(key, type.name(), ours, payment, amount, null, null, null, fields));
+        return new SendRequest(key, type.name(), ours, payment, amount, null, request, null, fields);
     }
 
     /** Reads the refund's payment as the application does before a send, when it has booked no refund of it yet. */
-    public PaymentResult read(CallOrder order) {
+    public PaymentResult read(SendRequest send) {
         return gateway.readPayment(new PaymentQuery(
-                type.name(), settings.account(), order.providerPaymentId(), order.amount(), order.providerKey(), 0L));
+                type.name(), settings.account(), send.providerPaymentId(), send.amount(), send.providerKey(), 0L));
     }
 
     /** Reads a payment that is registered with this amount. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
-import dev.refundfence.provider.CallOrder;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
@@ -112,21 +112,21 @@ class ProviderSuiteTest {
                 }
 
                 @Override
-                public String render(CallOrder order) {
-                    return order.amount() + (hasWebhooks ? " " + order.providerKey() : "");
+                public String render(SendRequest send) {
+                    return send.amount() + (hasWebhooks ? " " + send.providerKey() : "");
                 }
 
                 @Override
-                public ProviderResult send(CallOrder order) {
+                public ProviderResult send(SendRequest send) {
                     HttpResult http = settings.newHttpClient(1_000)
                             .exchange(
                                     settings.request("/"),
                                     "POST",
-                                    order.sentRequest().getBytes(StandardCharsets.UTF_8));
+                                    send.sentRequest().getBytes(StandardCharsets.UTF_8));
                     return ProviderResult.fromHttp(http, reply -> {
                         ParsedRefund refund = shown(reply.body());
                         return refund != null
-                                ? refund.toResult(order, "")
+                                ? refund.toResult(send, "")
                                 : new ProviderResult(
                                         reply.body().equals("no")
                                                 ? new ProviderOutcome.Declined("no")
@@ -203,7 +203,7 @@ class ProviderSuiteTest {
                         case OTHER_CURRENCY -> "done p1 1500 USD ";
                         case OTHER_PAYMENT -> "done p2 1500 EUR ";
                     }
-                    + order().providerKey() + " " + PERSONAL_DATA;
+                    + sendRequest().providerKey() + " " + PERSONAL_DATA;
         }
 
         @Override

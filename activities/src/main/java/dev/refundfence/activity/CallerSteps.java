@@ -1,0 +1,69 @@
+package dev.refundfence.activity;
+
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts or cancels a refund for a caller that comes through Temporal, if its signature is valid. Thread-safe. */
+public record CallerSteps(RequestVerifier verifier, RefundRequests requests, Cancellations cancels) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CallerSteps.class);
+
+    /**
+     * Accepts a request in the refund's own workflow. Repeating a stored request needs no signature: it changes
+     * nothing, and any user of the Temporal namespace can read the result anyway.
+     */
+    AcceptAnswer accept(RefundRequest request) {
+        return accept(request, requests.withoutWorkflowStart(), requests.intake()::refuseUnlessStored);
+    }
+
+    /**
+     * Accepts a request from another namespace (Nexus). Without a valid signature, it reveals nothing that is stored.
+     */
+    AcceptAnswer acceptIfSigned(RefundRequest refundRequest) {
+        return accept(refundRequest, requests, (request, refusal) -> refusal);
+    }
+
+    private AcceptAnswer accept(
+            RefundRequest refundRequest,
+            RefundRequests signed,
+            BiFunction<ValidRefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
+        RefundRequest plain =
+                refundRequest.encryptedText() == null ? refundRequest : verifier.decrypt(refundRequest).orElse(refundRequest);
+        return switch (RefundRequestValidator.parse(plain)) {
+            case RefundRequestValidator.Parsed(ValidRefundRequest request) -> {
+                AcceptAnswer.Refused refusal =
+                        verifier.verify(request.key().caller(), plain.signature(), signer -> signer.signRefund(plain));
+                // With allow-unsigned-requests no signature is checked, and an unreadable reason would be dropped in silence.
+                if (refusal == null && plain.encryptedText() != null) {
+                    refusal = new AcceptAnswer.Refused(
+                            RefusalCode.SIGNATURE_INVALID,
+                            "encryptedText: it was not made for this request; let RefundClient set it");
+                }
+                yield refusal == null ? signed.accept(request, null) : unsigned.apply(request, refusal);
+            }
+            case RefundRequestValidator.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
+        };
+    }
+
+    CancelAnswer cancel(RefundRequest stored) {
+        RefundKey key = RefundRequestValidator.keyIfKeyOnly(stored);
+        if (key == null) {
+            return new CancelAnswer.NotFound();
+        }
+        AcceptAnswer.Refused refusal = verifier.verify(key.caller(), stored.signature(), signer -> signer.signCancel(key));
+        if (refusal == null) {
+            return cancels.cancel(key);
+        }
+        LOG.warn("{}: refund {} is not cancelled", refusal.code().word(), key);
+        return new CancelAnswer.SignatureInvalid();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.refundfence.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.demo.ExampleFile.ShopPayment;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProviderWithoutKeys;
+import dev.refundfence.workflow.contract.RefundRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/** Each provider's fake, judged by the money that it has counted. */
+@Tag("service")
+@Tag("long")
+@Tag("providers")
+class FakeProviderDemoIT {
+
+    private static final int REFUNDS = Integer.getInteger("providers.refunds", 1_000);
+
+    /** {@code -Dproviders.count} of them, from {@code -Dproviders.from} or from one that changes each week. */
+    static Stream<String> providers() {
+        String from = System.getProperty("providers.from");
+        if (from != null) {
+            assertThat(FakeProvider.PROVIDERS_WITH_KEYS).as("providers.from").contains(from);
+        }
+        long first = from == null ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7 : FakeProvider.PROVIDERS_WITH_KEYS.indexOf(from);
+        return IntStream.range(0, Integer.getInteger("providers.count", FakeProvider.PROVIDERS_WITH_KEYS.size()))
+                .mapToObj(index -> FakeProvider.PROVIDERS_WITH_KEYS.get(Math.floorMod(first + index, FakeProvider.PROVIDERS_WITH_KEYS.size())));
+    }
+
+    @ParameterizedTest
+    @MethodSource("providers")
+    @Timeout(600)
+    void the_demo_agrees_with_the_provider_although_everything_goes_wrong(String provider) throws Exception {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        Demo demo = CommandLine.populateCommand(new Demo(), "--provider", provider);
+
+        boolean clean = demo.run(new PrintStream(said, true, StandardCharsets.UTF_8), false);
+
+        String text = said.toString(StandardCharsets.UTF_8);
+        System.out.println(text);
+        assertThat(clean).as(text).isTrue();
+        assertThat(text)
+                .contains("differences: 0   duplicates: 0")
+                .containsPattern("[1-9]\\d* +replies cut after the money moved")
+                .containsPattern("[1-9]\\d* +answers that came too late")
+                .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
+                .containsPattern("1 +kill of the application")
+                .containsPattern("1 +answer with a wrong amount")
+                .containsPattern("1 +refund whose money came back")
+                .containsPattern("1 +reply cut, and the money back at once");
+    }
+
+    static Stream<String> providersWithoutKeys() {
+        return providers().map(name -> FakeProviderWithoutKeys.PROVIDERS.get(FakeProvider.PROVIDERS_WITH_KEYS.indexOf(name)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("providersWithoutKeys")
+    @Timeout(600)
+    void the_demo_agrees_with_a_provider_without_keys(String provider) throws Exception {
+        var said = new ByteArrayOutputStream();
+
+        boolean clean = CommandLine.populateCommand(new Demo(), "--provider", provider)
+                .run(new PrintStream(said, true, StandardCharsets.UTF_8), false);
+
+        String text = said.toString(StandardCharsets.UTF_8);
+        System.out.println(text);
+        assertThat(clean).as(text).isTrue();
+        assertThat(text)
+                .containsPattern("[1-9]\\d* +replies cut after the money moved")
+                .containsPattern("1 +kill of the application");
+    }
+
+    /** Only Adyen, which has nothing else, sends webhooks here. */
+    @ParameterizedTest
+    @MethodSource("providers")
+    @Timeout(900)
+    void with_a_fifth_of_the_replies_lost_none_is_paid_twice_or_lost_or_needs_a_person(
+            String provider, @TempDir Path folder) throws Exception {
+        try (var shop = new FakeProviderShop(provider);
+                Stack stack =
+                        Stack.start(Progress.to(System.out), shop.addTo(Demo.plan(folder)), DatabaseStartup::migrate);
+                var records = new ApplicationTables(stack.applicationSchema())) {
+            if (!shop.hasLookUp()) {
+                shop.sendWebhooksTo(stack);
+            }
+            List<ShopPayment> payments = shop.payments(IntStream.range(0, REFUNDS)
+                    .mapToObj(number -> new ShopPayment("pay-" + number, "", "", 10_000, "EUR"))
+                    .toList());
+            List<RefundRequest> requests = payments.stream()
+                    .map(paid -> RefundRequest.of(
+                            stack.caller().caller(), "re-" + paid.paymentId(), paid.paymentId(), 3_000, "EUR"))
+                    .toList();
+            var lost = new FaultScenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
+
+            var said = new ByteArrayOutputStream();
+            boolean clean = new Demonstration(stack, shop, false, new PrintStream(said, true, StandardCharsets.UTF_8))
+                    .run(requests, payments, any -> List.of(lost));
+
+            String text = said.toString(StandardCharsets.UTF_8);
+            System.out.println(text + "needed a person: " + records.everInReview());
+            assertThat(clean).as(text).isTrue();
+            assertThat(text).containsPattern("[1-9]\\d* +replies lost at");
+            assertThat(shop.paidByPayment(payments).values()).containsOnly(new RefundTotal(1, 3_000));
+            assertThat(records.everInReview()).isZero();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.refundfence.services;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/**
+ * The stack's only caller. {@code submit}, {@code get} and similar commands sign their requests as this caller. Each
+ * start generates new secrets.
+ *
+ * @param caller the caller's name; without a dash, because it becomes part of an environment variable's name
+ * @param secret its signing secret
+ * @param bearerKey a key that it may send in place of a signature
+ */
+public record StackCaller(String caller, String secret, String bearerKey) {
+
+    /** The caller's name. */
+    public static final String CALLER = "shop";
+
+    // A signing secret needs at least 32 bytes.
+    private static final int SECRET_LETTERS = 64;
+
+    static StackCaller generate() {
+        return new StackCaller(CALLER, Randoms.alphanumeric(SECRET_LETTERS), Randoms.alphanumeric(SECRET_LETTERS));
+    }
+
+    String bearerKeyHash() {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bearerKey.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException missing) {
+            throw new IllegalStateException("every Java platform has SHA-256", missing);
+        }
+    }
+
+    /** Omits the secrets. */
+    @Override
+    public String toString() {
+        return caller;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.refundfence.signature;
+
+import dev.refundfence.core.Caller;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads a caller's signing secrets from the settings, and collects all validation errors. */
+public final class CallerSecrets {
+
+    private CallerSecrets() {}
+
+    /**
+     * Returns the valid secrets of one caller.
+     *
+     * @param callers the prefix of the settings that lists the callers
+     * @param caller the caller's name under that prefix
+     * @param texts one, or two during a rotation
+     * @param errors receives one line for each validation error, naming the setting and the fix but never a secret
+     */
+    public static List<SigningSecret> read(String callers, String caller, List<String> texts, List<String> errors) {
+        String key = callers + "." + caller;
+        if (!Caller.isValid(caller)) {
+            errors.add(key + ": a caller is named by 1 to 64 characters of a-z 0-9 -");
+        }
+        if (texts.isEmpty() || texts.size() > SignatureVerifier.MAX_SECRETS) {
+            errors.add(key + ".secrets must be one, or two while the caller changes from one to the other");
+        }
+        List<SigningSecret> secrets = new ArrayList<>();
+        for (String text : texts) {
+            try {
+                secrets.add(SigningSecret.of(text));
+            } catch (IllegalArgumentException invalid) {
+                errors.add(key + ".secrets: " + invalid.getMessage());
+            }
+        }
+        return secrets;
+    }
+}

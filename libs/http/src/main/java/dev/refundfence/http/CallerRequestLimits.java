@@ -1,0 +1,14 @@
+package dev.refundfence.http;
+
+import jakarta.servlet.http.HttpServletRequest;
+
+/** Limits how much of the service each caller may use. */
+@FunctionalInterface
+public interface CallerRequestLimits {
+
+    /** For services without a limit. */
+    CallerRequestLimits UNLIMITED = (caller, request) -> {};
+
+    /** Counts this request of the caller; throws a {@link ProblemException} if it exceeds a limit. */
+    void admit(String caller, HttpServletRequest request);
+}

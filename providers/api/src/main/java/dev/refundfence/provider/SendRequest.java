@@ -1,0 +1,78 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The refund that we send to a provider, or look up there. The values come from its database row. Immutable.
+ *
+ * @param key the refund, for logs and for the provider's metadata
+ * @param provider the provider's name
+ * @param providerKey the idempotency key and reference at the provider
+ * @param providerPaymentId the payment at the provider
+ * @param amount what to refund
+ * @param providerRefundId the provider's id; null while none is known
+ * @param sentRequest the request as {@link ProviderGateway#render} first wrote it, which a resend repeats exactly; null
+ *     until it is rendered
+ * @param acceptedAt when we accepted the refund request, by the database's clock; null if unknown
+ * @param callerFields the caller's other fields; {@link RefundLabels} selects those that the provider gets
+ */
+public record SendRequest(
+        RefundKey key,
+        String provider,
+        ProviderKey providerKey,
+        String providerPaymentId,
+        Money amount,
+        @Nullable String providerRefundId,
+        @Nullable String sentRequest,
+        @Nullable Instant acceptedAt,
+        CallerFields callerFields) {
+
+    /** A send with empty caller fields. */
+    public SendRequest(
+            RefundKey key,
+            String provider,
+            ProviderKey providerKey,
+            String providerPaymentId,
+            Money amount,
+            @Nullable String providerRefundId,
+            @Nullable String sentRequest,
+            @Nullable Instant acceptedAt) {
+        this(
+                key,
+                provider,
+                providerKey,
+                providerPaymentId,
+                amount,
+                providerRefundId,
+                sentRequest,
+                acceptedAt,
+                CallerFields.NONE);
+    }
+
+    /** Omits the request and the caller's fields, which may hold personal data. */
+    @Override
+    public String toString() {
+        return "SendRequest[key=" + key + ", provider=" + provider + ", amount=" + amount + "]";
+    }
+
+    /**
+     * Fields of the caller's refund request, which never change.
+     *
+     * @param paymentId the caller's own id of the payment
+     * @param reason the reason for the refund. Empty if there is none, and for a refund that an operator has requested,
+     *     whose reason is meant for the approver only
+     */
+    public record CallerFields(String paymentId, String reason, Map<String, String> metadata) {
+
+        public static final CallerFields NONE = new CallerFields("", "", Map.of());
+
+        public CallerFields {
+            metadata = Map.copyOf(metadata);
+        }
+    }
+}

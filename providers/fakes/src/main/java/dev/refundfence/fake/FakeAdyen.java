@@ -1,0 +1,247 @@
+package dev.refundfence.fake;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fake of Adyen. It acknowledges every well-formed refund request, reports the result only by webhook, and has no API
+ * for look-ups. The status of a refund or a dispute is the code of its last event, or {@link #REFUSED}.
+ */
+public final class FakeAdyen extends FakeProvider {
+
+    /** The status of a refund whose {@code REFUND} event has {@code "success":"false"}. */
+    public static final String REFUSED = "REFUSED";
+
+    private static final String MERCHANT = "ShopECOM";
+    private static final String API_KEY = "AQE-fake-key";
+    private static final String HMAC_KEY = "5A".repeat(32);
+    private static final String LOGIN = "adyen:fake-password";
+    private static final Set<String> REASONS = Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
+    private static final Map<String, Integer> DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
+
+    private final Map<String, String> refusals = new HashMap<>();
+    private final Map<String, String> reasons = new HashMap<>();
+
+    public FakeAdyen() throws IOException {
+        super(new StatusNames("REFUND", List.of("REFUND_FAILED", "REFUNDED_REVERSED", REFUSED)), Duration.ofDays(7));
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        String[] login = LOGIN.split(":", 2);
+        return Map.of(
+                "account",
+                MERCHANT + "/test",
+                "api-key",
+                API_KEY,
+                "webhook-secrets",
+                HMAC_KEY,
+                "webhook-user",
+                login[0],
+                "webhook-password",
+                login[1]);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return String.format(Locale.ROOT, "P%015d", number);
+    }
+
+    /** Adds only the basic authentication header, because Adyen's signatures are already in the event's body. */
+    @Override
+    public Webhook signed(String event) {
+        String login = Base64.getEncoder().encodeToString(LOGIN.getBytes(StandardCharsets.UTF_8));
+        return new Webhook(Map.of("authorization", "Basic " + login), event);
+    }
+
+    /**
+     * The body of a webhook with one signed item.
+     *
+     * @param fields the signed fields, in this order: reference, payment (may be empty), merchant account, merchant
+     *     reference, value, currency, event code and success
+     */
+    public String event(String... fields) {
+        byte[] key = HexFormat.of().parseHex(violates(ContractViolation.SIGNS_WRONGLY) ? "00" : HMAC_KEY);
+        return """
+            {"live":"false","notificationItems":[{"NotificationRequestItem":{"additionalData":{"hmacSignature":"%s"},\
+            "pspReference":"%s",%s"merchantAccountCode":"%s","merchantReference":"%s","amount":{"value":%s,"currency":"%s"},\
+            "eventCode":"%s","success":"%s","eventDate":"%s","reason":""}}]}\
+            """.formatted(
+                        Base64.getEncoder().encodeToString(Crypto.hmacSha256(key, String.join(":", fields))),
+                        fields[0],
+                        fields[1].isEmpty() ? "" : "\"originalReference\":\"" + fields[1] + "\",",
+                        fields[2],
+                        fields[3],
+                        fields[4],
+                        fields[5],
+                        fields[6],
+                        fields[7],
+                        localTime(now(), "Europe/Amsterdam"));
+    }
+
+    /** The next refund of this payment is received, and then refused by a webhook with this {@code reason}. */
+    public synchronized void refuseNext(String payment, String reason) {
+        refusals.put(payment, reason);
+    }
+
+    @Override
+    String refundId(int number) {
+        return String.format(Locale.ROOT, "R%015d", number);
+    }
+
+    @Override
+    void onRefundChanged(Refund refund) {
+        boolean refused = refund.status().equals(REFUSED);
+        String reason = refused ? reasons.getOrDefault(refund.payment(), "") : "";
+        String currency = payment(refund.payment()).currency();
+        publishEvent(number -> event(
+                        refund.id(),
+                        refund.payment(),
+                        MERCHANT,
+                        refund.references().getOrDefault("reference", "the shop's order"),
+                        wireAmount(refund.amount(), currency),
+                        currency,
+                        refused ? "REFUND" : refund.status(),
+                        Boolean.toString(!refused))
+                .replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\""));
+    }
+
+    /**
+     * Only a dispute's first events name its payment. The real Adyen does the same, unless the merchant turns on a
+     * setting that adds the payment to the later events.
+     */
+    @Override
+    void onDisputeChanged(Payment payment, String status) {
+        publishEvent(number -> event(
+                "D" + payment.id().substring(1),
+                Set.of("NOTIFICATION_OF_CHARGEBACK", "CHARGEBACK").contains(status) ? payment.id() : "",
+                MERCHANT,
+                "the shop's order",
+                wireAmount(payment.captured(), payment.currency()),
+                payment.currency(),
+                status,
+                "true"));
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        return request.header("x-api-key").equals(API_KEY) && !violates(ContractViolation.REFUSES_CREDENTIALS);
+    }
+
+    @Override
+    @Nullable
+    Send readSend(Request request) {
+        if (!request.isPost() || !request.path().matches("/v72/payments/[^/]+/refunds")) {
+            return null;
+        }
+        JsonNode body = request.json();
+        String currency = body.at("/amount/currency").asText();
+        long minor = BigDecimal.valueOf(body.at("/amount/value").longValue(), wireDecimals(currency))
+                .movePointRight(decimals(currency))
+                .longValueExact();
+        return new Send(
+                request.pathSegment(3),
+                request.header("idempotency-key"),
+                minor,
+                currency,
+                Map.of(
+                        "reference", body.path("reference").asText(),
+                        "merchantRefundReason",
+                                body.path("merchantRefundReason").asText("OTHER"),
+                        "merchantAccount", body.path("merchantAccount").asText()));
+    }
+
+    @Override
+    Reply execute(Send send) {
+        if (!MERCHANT.equals(send.references().get("merchantAccount"))) {
+            return error(403, "901", "security");
+        }
+        if (send.references().getOrDefault("reference", "").length() > 80
+                || !REASONS.contains(send.references().get("merchantRefundReason"))) {
+            return error(422, "702", "validation");
+        }
+        if (!payments.containsKey(send.payment())) {
+            return error(422, "167", "validation");
+        }
+        String reason = refusals.containsKey(send.payment()) ? refusals.remove(send.payment()) : refusalReason(send);
+        if (reason == null) {
+            return createRefund(send);
+        }
+        reasons.put(send.payment(), reason);
+        return createRefund(send, REFUSED);
+    }
+
+    private @Nullable String refusalReason(Send send) {
+        long left = refundable(send.payment());
+        if (!send.currency().equals(payment(send.payment()).currency())) {
+            return "Modification in different currency than authorisation";
+        }
+        if (send.amount() > left) {
+            return left == 0
+                    ? "Already fully refunded, no balance available for new requested refund"
+                    : "Requested refund amount too high";
+        }
+        return lacksFunds(send) ? "Insufficient in-process funds on account" : null;
+    }
+
+    @Override
+    Reply successReply(Refund refund) {
+        String currency = payment(refund.payment()).currency();
+        return new Reply(201, """
+            {"merchantAccount":"%s","paymentPspReference":"%s","pspReference":"%s","reference":"%s","status":"received",\
+            "amount":{"currency":"%s","value":%s}}\
+            """.formatted(
+                        MERCHANT,
+                        refund.payment(),
+                        refund.id(),
+                        refund.references().getOrDefault("reference", ""),
+                        currency,
+                        wireAmount(refund.amount(), currency)));
+    }
+
+    @Override
+    Reply read(Request request) {
+        return error(CommonError.NOT_FOUND);
+    }
+
+    @Override
+    Reply error(CommonError refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> error(401, "000", "security");
+            case RATE_LIMITED -> error(503, "703", "internal");
+            case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST -> error(422, "704", "validation");
+            case INTERNAL -> error(500, "903", "internal");
+            case NOT_FOUND -> error(404, "000", "validation");
+        };
+    }
+
+    private static Reply error(int status, String code, String type) {
+        return new Reply(
+                status,
+                "{\"status\":%s,\"errorCode\":\"%s\",\"message\":\"No\",\"errorType\":\"%s\"}"
+                        .formatted(status, code, type));
+    }
+
+    private static String wireAmount(long minor, String currency) {
+        return BigDecimal.valueOf(minor, decimals(currency))
+                .movePointRight(wireDecimals(currency))
+                .toBigInteger()
+                .toString();
+    }
+
+    private static int wireDecimals(String currency) {
+        return DECIMALS.getOrDefault(currency, decimals(currency));
+    }
+}

@@ -1,0 +1,387 @@
+package dev.refundfence.fake;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six. A repeated key gets the
+ * refund's current status, and a repeated invoice id is refused. A dispute's status is {@code OPEN} or its outcome
+ * code.
+ */
+public final class FakePayPal extends FakeProvider {
+
+    /** The key that signs the webhooks of every instance of this fake. */
+    public static final SigningKey KEY = new SigningKey();
+
+    /** The id of the merchant's webhook, which the adapter gets as its setting {@code webhook-secrets}. */
+    public static final String WEBHOOK_ID = "8PT597110X687430L";
+
+    /** The path at which the fake serves the certificate of {@link #KEY}. */
+    public static final String CERTIFICATE = "/v1/notifications/certs/CERT-1";
+
+    private static final String API = "https://api.sandbox.paypal.com";
+    private static final String CLIENT = "fake-client";
+    private static final String SECRET = "fake-secret";
+    private static final String TOKEN = "/v1/oauth2/token";
+    private static final Duration TOKEN_LIFE = Duration.ofHours(9);
+    private static final Set<String> WHOLE_UNITS = Set.of("HUF", "JPY", "TWD");
+    private static final String UNPROCESSABLE_MESSAGE =
+            "The requested action could not be performed, semantically incorrect, or failed business validation.";
+
+    private final Map<String, Instant> tokens = new ConcurrentHashMap<>();
+    private final Set<String> withoutOrder = new HashSet<>();
+    private final Set<String> sales = new HashSet<>();
+    private final Map<String, String> firstCaptures = new HashMap<>();
+    private final Map<String, List<String>> furtherCaptures = new HashMap<>();
+    private List<String> subscribed = List.of("*");
+
+    public FakePayPal() throws IOException {
+        super(new StatusNames("COMPLETED", List.of("FAILED", "CANCELLED")), Duration.ofHours(6));
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return Map.of(
+                "account", "MERCHANT1/test",
+                "client-id", CLIENT,
+                "client-secret", SECRET,
+                "webhook-secrets", WEBHOOK_ID);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return String.format(Locale.ROOT, "C%016d", number);
+    }
+
+    @Override
+    public Webhook signed(String event) {
+        return signed(event, violates(ContractViolation.SIGNS_WRONGLY) ? "ANOTHER" : WEBHOOK_ID, Instant.now());
+    }
+
+    /** Signs an event's body for the webhook with that id, as of that time. */
+    public static Webhook signed(String event, String webhookId, Instant at) {
+        var checksum = new CRC32();
+        checksum.update(event.getBytes(StandardCharsets.UTF_8));
+        String id = UUID.randomUUID().toString();
+        String time = at.truncatedTo(ChronoUnit.SECONDS).toString();
+        return new Webhook(
+                Map.of(
+                        "paypal-transmission-id",
+                        id,
+                        "paypal-transmission-time",
+                        time,
+                        "paypal-transmission-sig",
+                        KEY.sign(id + "|" + time + "|" + webhookId + "|" + checksum.getValue()),
+                        "paypal-auth-algo",
+                        "SHA256withRSA",
+                        "paypal-cert-url",
+                        API + CERTIFICATE),
+                event);
+    }
+
+    /** The id of the capture's order. */
+    public synchronized String orderOf(String capture) {
+        return "O" + firstCaptures.getOrDefault(capture, capture);
+    }
+
+    /** Adds a further capture to the order of a first one. At PayPal it is a payment of its own. */
+    public synchronized void captureInSameOrder(String first, String further, long captured) {
+        capture(further, captured, payment(first).currency());
+        firstCaptures.put(further, first);
+        furtherCaptures.computeIfAbsent(first, any -> new ArrayList<>()).add(further);
+    }
+
+    /** From now on the capture's order is not found, as can happen to an old order at PayPal. */
+    public synchronized void forgetOrder(String payment) {
+        withoutOrder.add(payment);
+    }
+
+    /** Adds the payment of a subscription. It names no order, and its refunds are announced as {@code PAYMENT.SALE.REFUNDED}. */
+    public synchronized void captureSale(String payment, long captured, String currency) {
+        capture(payment, captured, currency);
+        sales.add(payment);
+    }
+
+    /** Sets the event types that the API lists for the merchant's webhook. The default is {@code *}, all types. */
+    public synchronized void subscribe(String... types) {
+        subscribed = List.of(types);
+    }
+
+    @Override
+    String refundId(int number) {
+        return String.format(Locale.ROOT, "R%016d", number);
+    }
+
+    @Override
+    void onRefundChanged(Refund refund) {
+        if (sales.contains(refund.payment())) {
+            publishEvent(number -> event(number, "PAYMENT.SALE.REFUNDED", saleRefundJson(refund)));
+            return;
+        }
+        String type = switch (refund.status()) {
+            case "COMPLETED" -> "PAYMENT.CAPTURE.REFUNDED";
+            case "PENDING" -> "PAYMENT.REFUND.PENDING";
+            default -> "PAYMENT.REFUND.FAILED";
+        };
+        publishEvent(number -> event(number, type, json(refund)));
+    }
+
+    @Override
+    void onDisputeChanged(Payment payment, String status) {
+        String type = status.equals("OPEN") ? "CUSTOMER.DISPUTE.CREATED" : "CUSTOMER.DISPUTE.RESOLVED";
+        publishEvent(number -> event(number, type, dispute(payment)));
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        Instant end = tokens.get(request.header("authorization"));
+        return Set.of(TOKEN, CERTIFICATE).contains(request.path()) || (end != null && end.isAfter(now()));
+    }
+
+    @Override
+    @Nullable
+    Send readSend(Request request) {
+        if (!request.isPost() || !request.path().matches("/v2/payments/captures/[^/]+/refund")) {
+            return null;
+        }
+        JsonNode body = request.json();
+        String currency = body.at("/amount/currency_code").asText();
+        var value = new BigDecimal(body.at("/amount/value").textValue());
+        return new Send(
+                request.pathSegment(4),
+                request.header("paypal-request-id"),
+                value.scale() > wireDecimals(currency)
+                        ? 0
+                        : value.movePointRight(decimals(currency)).longValueExact(),
+                currency,
+                Map.of(
+                        "custom_id",
+                        body.path("custom_id").asText(),
+                        "invoice_id",
+                        body.path("invoice_id").asText(),
+                        "note_to_payer",
+                        body.path("note_to_payer").asText("none")));
+    }
+
+    @Override
+    Reply execute(Send send) {
+        Payment payment = payments.get(send.payment());
+        if (payment == null) {
+            return error(CommonError.NOT_FOUND);
+        }
+        if (!send.references().getOrDefault("invoice_id", "").matches(".{1,127}")
+                || !send.references().getOrDefault("note_to_payer", "").matches(".{1,255}")) {
+            return error(400, "INVALID_REQUEST", "The request is not well-formed.", "INVALID_STRING_LENGTH");
+        }
+        String issue = null;
+        if (findByInvoiceId(send).isPresent()) {
+            issue = "DUPLICATE_INVOICE_ID";
+        } else if (!send.currency().equals(payment.currency())) {
+            issue = "REFUND_CAPTURE_CURRENCY_MISMATCH";
+        } else if (send.amount() == 0) {
+            issue = "DECIMAL_PRECISION";
+        } else if (send.amount() > refundable(payment.id())) {
+            issue = refundable(payment.id()) == 0 ? "CAPTURE_FULLY_REFUNDED" : "REFUND_AMOUNT_EXCEEDED";
+        } else if (lacksFunds(send)) {
+            issue = "REFUND_FAILED_INSUFFICIENT_FUNDS";
+        }
+        return issue == null ? createRefund(send) : error(422, "UNPROCESSABLE_ENTITY", UNPROCESSABLE_MESSAGE, issue);
+    }
+
+    @Override
+    Reply successReply(Refund refund) {
+        return new Reply(201, json(refund));
+    }
+
+    @Override
+    Reply replay(Send send, Reply first) {
+        return findByInvoiceId(send).map(this::successReply).orElse(first);
+    }
+
+    @Override
+    Reply read(Request request) {
+        if (request.path().equals(TOKEN)) {
+            return token(request);
+        }
+        if (request.path().equals(CERTIFICATE)) {
+            return new Reply(200, KEY.certificate());
+        }
+        if (request.path().equals("/v1/notifications/webhooks/" + WEBHOOK_ID)) {
+            return new Reply(
+                    200,
+                    subscribed.stream()
+                            .map(type -> "{\"name\":\"" + type + "\"}")
+                            .collect(Collectors.joining(
+                                    ",", "{\"url\":\"https://shop.example\",\"event_types\":[", "]}")));
+        }
+        if (request.path().equals("/v1/customer/disputes")) {
+            String id = request.query().getOrDefault("disputed_transaction_id", "");
+            String item = disputes.containsKey(id) ? "{\"dispute_id\":\"PP-" + id + "\"}" : "";
+            return new Reply(200, "{\"items\":[" + item + "]}");
+        }
+        String id = request.pathSegment(4);
+        Optional<Payment> payment = Optional.ofNullable(payments.get(id.replaceFirst("^(O|PP-)", "")));
+        Optional<String> found = switch (request.pathSegment(3)) {
+            case "refunds" -> findRefund(id).map(this::json);
+            case "captures" -> Optional.ofNullable(payments.get(id)).map(paid -> capture(paid, !sales.contains(id)));
+            case "orders" ->
+                payment.filter(paid -> id.equals(orderOf(paid.id())) && !withoutOrder.contains(paid.id()))
+                        .map(this::order);
+            case "disputes" -> payment.map(this::dispute);
+            default -> Optional.empty();
+        };
+        return found.map(body -> new Reply(200, body)).orElse(error(CommonError.NOT_FOUND));
+    }
+
+    @Override
+    Reply error(CommonError refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> new Reply(401, "{\"error\":\"invalid_token\"}");
+            case RATE_LIMITED -> new Reply(429, "{\"name\":\"RATE_LIMIT_REACHED\"}");
+            case KEY_IN_USE, KEY_OF_ANOTHER_REQUEST ->
+                error(
+                        409,
+                        "RESOURCE_CONFLICT",
+                        "The server has detected a conflict while processing this request.",
+                        "PREVIOUS_REQUEST_IN_PROGRESS");
+            case INTERNAL -> new Reply(500, "{\"name\":\"INTERNAL_SERVER_ERROR\"}");
+            case NOT_FOUND ->
+                error(404, "RESOURCE_NOT_FOUND", "The specified resource does not exist.", "INVALID_RESOURCE_ID");
+        };
+    }
+
+    private Optional<Refund> findByInvoiceId(Send send) {
+        return refundsOf(send.payment()).stream()
+                .filter(refund -> send.references()
+                        .getOrDefault("invoice_id", "")
+                        .equals(refund.references().get("invoice_id")))
+                .findFirst();
+    }
+
+    private Reply token(Request request) {
+        String login = Base64.getEncoder().encodeToString((CLIENT + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
+        if (!request.header("authorization").equals("Basic " + login) || violates(ContractViolation.REFUSES_CREDENTIALS)) {
+            return new Reply(401, "{\"error\":\"invalid_client\"}");
+        }
+        String token = UUID.randomUUID().toString();
+        tokens.put("Bearer " + token, now().plus(TOKEN_LIFE));
+        return new Reply(200, "{\"access_token\":\"%s\",\"expires_in\":%s}".formatted(token, TOKEN_LIFE.toSeconds()));
+    }
+
+    /** A capture's JSON. {@code namesOrder} is false for a capture that is listed inside its order, and for a sale. */
+    private String capture(Payment payment, boolean namesOrder) {
+        long left = refundable(payment.id());
+        String order = ",\"supplementary_data\":{\"related_ids\":{\"order_id\":\"" + orderOf(payment.id()) + "\"}}";
+        return """
+            {"id":"%s","status":"%s","amount":%s%s}\
+            """.formatted(
+                        payment.id(),
+                        left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED",
+                        amount(payment.captured(), payment),
+                        namesOrder ? order : "");
+    }
+
+    private String order(Payment payment) {
+        List<String> ids = new ArrayList<>(furtherCaptures.getOrDefault(payment.id(), List.of()));
+        ids.addFirst(payment.id());
+        String captures = ids.stream().map(id -> capture(payment(id), false)).collect(Collectors.joining(","));
+        String listed =
+                ids.stream().flatMap(id -> listRefunds(id).stream()).map(this::json).collect(Collectors.joining(","));
+        return "{\"id\":\"O%s\",\"status\":\"COMPLETED\",\"purchase_units\":[{\"payments\":{\"captures\":[%s]%s}}]}"
+                .formatted(payment.id(), captures, listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
+    }
+
+    /**
+     * A refund's JSON. Without a {@code custom_id} or {@code invoice_id} of its own, it shows the payment's. Its
+     * {@code total_refunded_amount} counts this refund and the earlier ones.
+     */
+    private String json(Refund refund) {
+        long total = refundsOf(refund.payment()).stream()
+                .filter(other -> isPaidOrPending(other) && other.id().compareTo(refund.id()) <= 0)
+                .mapToLong(Refund::amount)
+                .sum();
+        return """
+            {"id":"%s","status":"%s","amount":%s,"custom_id":"%s","invoice_id":"%s","create_time":"%s",\
+            "seller_payable_breakdown":{"total_refunded_amount":%s},\
+            "links":[{"href":"%s/v2/payments/captures/%s","rel":"up","method":"GET"}]}\
+            """.formatted(
+                        refund.id(),
+                        refund.status(),
+                        amount(refund.amount(), payment(refund.payment())),
+                        refund.references().getOrDefault("custom_id", "7f9c24e8-3b12-4fef-91e0-56a2b9d1c0aa"),
+                        refund.references().getOrDefault("invoice_id", "invoice-1"),
+                        localTime(refund.createdAt(), "America/Los_Angeles"),
+                        amount(total, payment(refund.payment())),
+                        API,
+                        refund.payment());
+    }
+
+    /** The JSON of a sale's refund, which has the format of version 1 of PayPal's API and a negative amount. */
+    private String saleRefundJson(Refund refund) {
+        String currency = payment(refund.payment()).currency();
+        return """
+            {"id":"%s","sale_id":"%s","state":"%s","amount":{"total":"%s","currency":"%s"},"invoice_number":"%s"}\
+            """.formatted(
+                        refund.id(),
+                        refund.payment(),
+                        refund.status().toLowerCase(Locale.ROOT),
+                        BigDecimal.valueOf(-refund.amount(), decimals(currency)).toPlainString(),
+                        currency,
+                        refund.references().getOrDefault("invoice_id", ""));
+    }
+
+    private String dispute(Payment payment) {
+        String status = disputes.get(payment.id());
+        return """
+            {"dispute_id":"PP-%1$s","disputed_transactions":[{"seller_transaction_id":"%1$s"}],"dispute_amount":%2$s,\
+            "dispute_life_cycle_stage":"CHARGEBACK","status":%3$s}\
+            """.formatted(
+                        payment.id(),
+                        amount(payment.captured(), payment),
+                        "OPEN".equals(status)
+                                ? "\"OPEN\""
+                                : "\"RESOLVED\",\"dispute_outcome\":{\"outcome_code\":\"" + status + "\"}");
+    }
+
+    private static String event(int number, String type, String resource) {
+        return "{\"id\":\"WH-%s\",\"event_type\":\"%s\",\"resource\":%s}".formatted(number, type, resource);
+    }
+
+    private static String amount(long minor, Payment payment) {
+        String currency = payment.currency();
+        BigDecimal major = BigDecimal.valueOf(minor, decimals(currency)).setScale(wireDecimals(currency), RoundingMode.UP);
+        return "{\"currency_code\":\"%s\",\"value\":\"%s\"}".formatted(currency, major.toPlainString());
+    }
+
+    private static int wireDecimals(String currency) {
+        return WHOLE_UNITS.contains(currency) ? 0 : decimals(currency);
+    }
+
+    private static Reply error(int status, String name, String message, String issue) {
+        return new Reply(
+                status,
+                "{\"name\":\"%s\",\"message\":\"%s\",\"debug_id\":\"1\",\"details\":[{\"issue\":\"%s\"}]}"
+                        .formatted(name, message, issue));
+    }
+}

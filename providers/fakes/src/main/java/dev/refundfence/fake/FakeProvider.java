@@ -1,0 +1,419 @@
+package dev.refundfence.fake;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fake payment provider: a local HTTP server, written from the provider's documentation. It keeps payments, refunds
+ * and idempotency keys, sends signed webhooks, and injects faults when a test asks for them. A test against it checks
+ * our reading of that documentation, not the real provider. Thread-safe.
+ */
+public abstract class FakeProvider extends ProviderRecords implements AutoCloseable {
+
+    /** The faked providers that accept idempotency keys. The others are {@link FakeProviderWithoutKeys#PROVIDERS}. */
+    public static final List<String> PROVIDERS_WITH_KEYS = List.of("stripe", "adyen", "paypal", "mollie");
+
+    /** What goes wrong with one request for a refund. */
+    public enum Fault {
+        REQUEST_IS_LOST,
+        REPLY_IS_LOST,
+        /** A 500 after the refund was made. Stripe stores it under the key like any other reply. */
+        ERROR_AFTER_THE_REFUND,
+        /** A proxy's 502 after the refund was made; it is not stored under the key. */
+        BAD_GATEWAY,
+        /** The reply shows one minor unit more than was refunded. */
+        WRONG_AMOUNT,
+        TOO_MANY_REQUESTS,
+        KEY_IN_USE
+    }
+
+    /** A way in which the fake can break the provider's contract, for every request. */
+    public enum ContractViolation {
+        REFUSES_CREDENTIALS,
+        REFUNDS_A_HUNDREDFOLD,
+        IGNORES_KEYS,
+        /** No refund shows the reference that its request gave it. */
+        DROPS_REFERENCES,
+        LISTS_NOTHING,
+        FINDS_NO_ID,
+        SIGNS_WRONGLY,
+        SENDS_NO_WEBHOOKS
+    }
+
+    /** The errors that every provider has, each in its own form. */
+    enum CommonError {
+        UNAUTHENTICATED,
+        RATE_LIMITED,
+        KEY_IN_USE,
+        KEY_OF_ANOTHER_REQUEST,
+        INTERNAL,
+        NOT_FOUND
+    }
+
+    /**
+     * A parsed request for a refund. {@code key} is its idempotency key. It and {@code currency} are empty if missing.
+     */
+    record Send(String payment, String key, long amount, String currency, Map<String, String> references) {}
+
+    private record StoredReply(Send send, Reply reply, Instant until) {}
+
+    private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(1);
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Duration keyLife;
+    private final Map<String, StoredReply> keys = new HashMap<>();
+    private final Map<String, Deque<Fault>> faults = new HashMap<>();
+    private final Map<String, String> initialStatuses = new HashMap<>();
+    private final Map<String, Integer> hiddenListings = new HashMap<>();
+    private final Set<String> unfunded = new HashSet<>();
+    private final Map<String, Runnable> beforeReply = new ConcurrentHashMap<>();
+    private final Set<ContractViolation> violations = ConcurrentHashMap.newKeySet();
+    private final List<String> events = new ArrayList<>();
+    private volatile Consumer<String> beforeRefund = payment -> {};
+    private volatile BiConsumer<Request, Reply> observer = (request, reply) -> {};
+    private @Nullable URI receiver;
+
+    FakeProvider(StatusNames statusNames, Duration keyLife) throws IOException {
+        super(statusNames);
+        this.keyLife = keyLife;
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setExecutor(threads);
+    }
+
+    /** Starts the fake of a provider. Throws {@link IllegalArgumentException} for another name. */
+    public static FakeProvider start(String name) throws IOException {
+        return switch (name) {
+            case "stripe" -> new FakeStripe();
+            case "adyen" -> new FakeAdyen();
+            case "paypal" -> new FakePayPal();
+            case "mollie" -> new FakeMollie();
+            case "linepay" -> new FakeLinePay();
+            case "ecpay" -> new FakeEcPay();
+            case "tappay" -> new FakeTapPay();
+            case "newebpay" -> new FakeNewebPay();
+            default ->
+                throw new IllegalArgumentException("there is no fake for " + name + "; there are " + PROVIDERS_WITH_KEYS + " and "
+                        + FakeProviderWithoutKeys.PROVIDERS);
+        };
+    }
+
+    /**
+     * The settings under {@code refunds.providers.<name>} that an adapter needs for this fake, besides
+     * {@code base-url}.
+     */
+    public abstract Map<String, String> settings();
+
+    /** Signs an event's body as the provider would now, and returns the webhook. */
+    public abstract Webhook signed(String event);
+
+    abstract boolean isAuthenticated(Request request);
+
+    /** Parses a request for a refund; null for any other request. */
+    abstract @Nullable Send readSend(Request request);
+
+    /** Makes the refund or refuses it, by the provider's rules. */
+    abstract Reply execute(Send send);
+
+    /** The reply to the request that has made this refund. */
+    abstract Reply successReply(Refund refund);
+
+    /** Answers any other request. */
+    abstract Reply read(Request request);
+
+    abstract Reply error(CommonError refusal);
+
+    /** Whether this reply is stored under the request's idempotency key, so that a repeated request gets it again. */
+    boolean isStored(Reply reply) {
+        return reply.status() < 300;
+    }
+
+    /** The reply to a request with a known idempotency key. {@code first} is the stored reply. */
+    Reply replay(Send send, Reply first) {
+        return new Reply(first.status(), first.body(), true);
+    }
+
+    /** The reply to every request while the provider has locked the merchant out; null at any other time. */
+    @Nullable
+    Reply replyIfLockedOut() {
+        return null;
+    }
+
+    String contentType() {
+        return "application/json";
+    }
+
+    /** Starts serving. Each subclass calls it at the end of its constructor, when its fields are initialised. */
+    final void listen() {
+        server.createContext("/", this::serve);
+        server.start();
+    }
+
+    public URI address() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    /**
+     * The environment variables that configure this fake as the application's provider {@code name}. They cut the
+     * contract's waits between look-ups from minutes and hours to less than a second.
+     */
+    public Map<String, String> environment(String name) {
+        Map<String, String> all = new HashMap<>(settings());
+        all.put("base-url", address().toString());
+        all.put("requests-per-second", "100");
+        all.put("read-timeout", "3s");
+        all.put("contract-visibility-delay", "100ms");
+        all.put("contract-not-found-times", "1");
+        all.put("contract-not-found-span", "0s");
+        all.put("contract-polling", "500ms");
+        UnaryOperator<String> variable = key ->
+                ("refunds-providers-" + name + "-" + key).replace('-', '_').toUpperCase(Locale.ROOT);
+        return all.keySet().stream().collect(Collectors.toMap(variable, all::get));
+    }
+
+    /** From now on each event is sent there, and repeated until it is acknowledged. */
+    public synchronized void sendWebhooksTo(URI address) {
+        receiver = address;
+    }
+
+    /** The bodies of all events so far, oldest first, whether or not they were sent. */
+    public synchronized List<String> events() {
+        return List.copyOf(events);
+    }
+
+    /** Queues faults for this payment's next refund requests, one per request. */
+    public synchronized void injectFaults(String payment, Fault... next) {
+        faults.computeIfAbsent(payment, any -> new ArrayDeque<>()).addAll(List.of(next));
+    }
+
+    /** From now on the fake breaks its contract in this way. */
+    public void violate(ContractViolation violation) {
+        violations.add(violation);
+    }
+
+    /** Sets a listener that receives the payment of each refund request before the request is evaluated. */
+    public void beforeRefunding(Consumer<String> listener) {
+        beforeRefund = listener;
+    }
+
+    /** Sets a listener that receives each request with its reply. */
+    public void observe(BiConsumer<Request, Reply> listener) {
+        observer = listener;
+    }
+
+    /**
+     * New refunds of this payment start in this status instead of as paid. {@code status} is the provider's name for
+     * it.
+     */
+    public synchronized void setInitialStatus(String payment, String status) {
+        initialStatuses.put(payment, status);
+    }
+
+    /** The merchant's balance does not cover this payment's refunds, until {@link #topUp}. */
+    public synchronized void simulateLowBalance(String payment) {
+        unfunded.add(payment);
+    }
+
+    /** The balance covers this payment's refunds again. A provider that has queued one of them now pays it. */
+    public synchronized void topUp(String payment) {
+        unfunded.remove(payment);
+        replaceRefunds(payment, refund -> isQueued(refund) ? changeStatus(refund, statusNames.paid()) : refund);
+    }
+
+    private Refund changeStatus(Refund refund, String status) {
+        onRefundChanged(refund.withStatus(status));
+        return refund.withStatus(status);
+    }
+
+    final boolean lacksFunds(Send send) {
+        return unfunded.contains(send.payment());
+    }
+
+    /** Whether the refund waits at the provider for a top-up. */
+    boolean isQueued(Refund refund) {
+        return false;
+    }
+
+    /** The next {@code lists} listings of this payment's refunds are empty. */
+    public synchronized void hideRefunds(String payment, int lists) {
+        hiddenListings.put(payment, lists);
+    }
+
+    /**
+     * Runs the action once, after the next refund request for this payment was executed and before its reply is sent.
+     * At Stripe, a request that lists the payment's refunds triggers it too.
+     */
+    public void beforeAnswering(String payment, Runnable action) {
+        beforeReply.put(payment, action);
+    }
+
+    /** Forgets all idempotency keys. */
+    public synchronized void forgetKeys() {
+        keys.clear();
+    }
+
+    /** Records the requested refund, and returns the reply of success. */
+    final Reply createRefund(Send send) {
+        return createRefund(send, initialStatuses.getOrDefault(send.payment(), initialStatus()));
+    }
+
+    final Reply createRefund(Send send, String status) {
+        long amount = send.amount() * (violates(ContractViolation.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
+        return successReply(
+                addRefund(send.payment(), amount, violates(ContractViolation.DROPS_REFERENCES) ? Map.of() : send.references(), status));
+    }
+
+    /** The payment's refunds as a list shows them, newest first. */
+    final List<Refund> listRefunds(String payment) {
+        boolean hides = hiddenListings.merge(payment, -1, Integer::sum) >= 0 || violates(ContractViolation.LISTS_NOTHING);
+        return hides ? List.of() : refundsOf(payment).reversed();
+    }
+
+    /** The refund that a read by its id finds; always empty under {@link ContractViolation#FINDS_NO_ID}. */
+    final Optional<Refund> findRefund(String id) {
+        return refund(id).filter(found -> !violates(ContractViolation.FINDS_NO_ID));
+    }
+
+    final boolean violates(ContractViolation violation) {
+        return violations.contains(violation);
+    }
+
+    /**
+     * Records an event, and sends it as a webhook if a receiver is set. {@code event} builds the body from the event's
+     * sequence number.
+     */
+    final void publishEvent(IntFunction<String> event) {
+        String body = event.apply(events.size());
+        events.add(body);
+        URI address = receiver;
+        if (address != null && !violates(ContractViolation.SENDS_NO_WEBHOOKS) && !threads.isShutdown()) {
+            threads.execute(() -> deliver(body, address));
+        }
+    }
+
+    private void deliver(String event, URI address) {
+        try {
+            while (signed(event).postTo(client, address) / 100 != 2) {
+                Thread.sleep(REDELIVERY_INTERVAL);
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void serve(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            Request request = Request.of(exchange);
+            Reply reply = answer(request);
+            observer.accept(request, reply);
+            if (reply.status() > 0) {
+                byte[] bytes = reply.body().getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().set("Content-Type", contentType());
+                if (reply.replayed()) {
+                    exchange.getResponseHeaders().set("Idempotent-Replayed", "true");
+                }
+                exchange.sendResponseHeaders(reply.status(), bytes.length);
+                exchange.getResponseBody().write(bytes);
+            }
+        }
+    }
+
+    // Listeners run outside the lock, because they may call this server.
+    private Reply answer(Request request) {
+        Reply lockedOut = replyIfLockedOut();
+        if (lockedOut != null) {
+            return lockedOut;
+        }
+        if (!isAuthenticated(request)) {
+            return error(CommonError.UNAUTHENTICATED);
+        }
+        Send send = readSend(request);
+        if (send != null) {
+            beforeRefund.accept(send.payment());
+        }
+        Reply reply;
+        synchronized (this) {
+            reply = send == null ? read(request) : refund(send);
+        }
+        Runnable action = beforeReply.remove(send == null ? actionKey(request) : send.payment());
+        if (action != null) {
+            action.run();
+        }
+        return reply;
+    }
+
+    /** The key under which {@link #beforeAnswering} registers an action for this read request. */
+    String actionKey(Request read) {
+        return read.path();
+    }
+
+    private Reply refund(Send send) {
+        Fault fault = faults.getOrDefault(send.payment(), new ArrayDeque<>()).poll();
+        StoredReply stored = violates(ContractViolation.IGNORES_KEYS) ? null : keys.get(send.key());
+        if (stored != null && !stored.until().isAfter(now())) {
+            stored = null;
+        }
+        if (fault == Fault.REQUEST_IS_LOST) {
+            return Reply.NONE;
+        }
+        if (fault == Fault.TOO_MANY_REQUESTS || fault == Fault.KEY_IN_USE) {
+            return error(fault == Fault.KEY_IN_USE ? CommonError.KEY_IN_USE : CommonError.RATE_LIMITED);
+        }
+        if (stored != null && !stored.send().equals(send)) {
+            return error(CommonError.KEY_OF_ANOTHER_REQUEST);
+        }
+        Reply reply = stored == null ? executeAndStore(send, fault) : replay(send, stored.reply());
+        return switch (fault) {
+            case REPLY_IS_LOST -> Reply.NONE;
+            case BAD_GATEWAY -> new Reply(502, "<html>Bad Gateway</html>");
+            case WRONG_AMOUNT -> successReply(refundsOf(send.payment()).getLast().plus(1));
+            case null, default -> reply;
+        };
+    }
+
+    private Reply executeAndStore(Send send, @Nullable Fault fault) {
+        Reply made = execute(send);
+        Reply sent = fault == Fault.ERROR_AFTER_THE_REFUND ? error(CommonError.INTERNAL) : made;
+        Reply kept = isStored(sent) ? sent : made;
+        if (isStored(kept) && !send.key().isEmpty()) {
+            keys.put(send.key(), new StoredReply(send, kept, now().plus(keyLife)));
+        }
+        return sent;
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+        client.shutdownNow();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.refundfence.fake;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The base of the fakes of the four Taiwanese providers. They replay no reply for a repeated request, send no webhooks,
+ * and take whole Taiwan dollars. Their records are still in ISO 4217's minor units. A refund's status is
+ * {@code pending}, {@code paid} or {@code cancelled}; these names are ours, not the providers'.
+ */
+public abstract class FakeProviderWithoutKeys extends FakeProvider {
+
+    /** The names of the faked providers that extend this class. */
+    public static final List<String> PROVIDERS = List.of("linepay", "ecpay", "tappay", "newebpay");
+
+    static final String PENDING = "pending";
+    static final String PAID = "paid";
+    static final long CENTS = 100;
+
+    private final boolean hasPendingRefunds;
+    private final Set<String> uncaptured = new HashSet<>();
+    private Duration pendingFor = Duration.ofSeconds(1);
+    private Duration visibleAfter = Duration.ZERO;
+    private Instant lockedUntil = Instant.EPOCH;
+
+    /** {@code hasPendingRefunds}: whether a refund is pending until the provider's next batch. */
+    FakeProviderWithoutKeys(boolean hasPendingRefunds) throws IOException {
+        super(new StatusNames(PAID, List.of("cancelled")), Duration.ZERO);
+        this.hasPendingRefunds = hasPendingRefunds;
+    }
+
+    /** Adds a payment that is authorised. It cannot be refunded until {@link #capture} is called for it. */
+    public synchronized void authorise(String payment, long minor) {
+        capture(payment, minor, "TWD");
+        uncaptured.add(payment);
+    }
+
+    @Override
+    public synchronized void capture(String payment, long captured, String currency) {
+        super.capture(payment, captured, currency);
+        uncaptured.remove(payment);
+    }
+
+    /**
+     * Sets how long a new refund stays pending, at a provider that has pending refunds (by default one second), and how
+     * long it stays invisible to reads (by default not at all).
+     */
+    public synchronized void setDelays(Duration pending, Duration invisible) {
+        pendingFor = pending;
+        visibleAfter = invisible;
+    }
+
+    /** Refuses every request for this long. Only for a provider that has lock-outs. */
+    public synchronized void lockOut(Duration time) {
+        lockedUntil = now().plus(time);
+    }
+
+    @Override
+    public Map<String, String> environment(String name) {
+        Map<String, String> all = new HashMap<>(super.environment(name));
+        // Otherwise nothing would be sent for half an hour of each day.
+        all.put("REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_NO_SENDS", "none");
+        return all;
+    }
+
+    /** The provider's reply during a lock-out; null if it has none. */
+    @Nullable
+    Reply lockOutReply() {
+        return null;
+    }
+
+    @Override
+    final synchronized @Nullable Reply replyIfLockedOut() {
+        return now().isBefore(lockedUntil) ? lockOutReply() : null;
+    }
+
+    final boolean isCaptured(String payment) {
+        return !uncaptured.contains(payment);
+    }
+
+    /** The refunds that a read shows now, the oldest first. Cancelled ones are among them. */
+    final List<Refund> visibleRefunds(String payment) {
+        return listRefunds(payment).reversed().stream()
+                .filter(refund -> !now().isBefore(refund.createdAt().plus(visibleAfter)))
+                .map(refund -> refund.status().equals(PENDING)
+                                && !now().isBefore(refund.createdAt().plus(pendingFor))
+                        ? refund.withStatus(PAID)
+                        : refund)
+                .toList();
+    }
+
+    @Override
+    final String initialStatus() {
+        return hasPendingRefunds ? PENDING : PAID;
+    }
+
+    @Override
+    final boolean isStored(Reply reply) {
+        return false;
+    }
+
+    @Override
+    public final Webhook signed(String event) {
+        throw new UnsupportedOperationException("this provider sends no webhooks");
+    }
+
+    @Override
+    final void onRefundChanged(Refund refund) {
+        // These providers send no webhooks.
+    }
+
+    @Override
+    final void onDisputeChanged(Payment payment, String status) {
+        // These providers send no webhooks.
+    }
+}

@@ -1,0 +1,421 @@
+package dev.refundfence.fake;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fake of Stripe. It stores every reply under its idempotency key for a day, errors included. A payment {@code pi_7}
+ * has the charge {@code ch_7}. A payment that is added as {@code ch_…} or {@code py_…} is a charge without a payment
+ * intent.
+ */
+public final class FakeStripe extends FakeProvider {
+
+    private static final String API_KEY = "sk_test_fake";
+    private static final String WEBHOOK_SECRET = "whsec_" + "s".repeat(32);
+    private static final String FAILED = "_failed";
+    private static final String ASKS_FOR_BANK_DETAILS =
+            "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
+
+    private final Map<String, Long> applicationFees = new HashMap<>();
+    private final Set<String> withoutTotal = new HashSet<>();
+    private final Map<String, String> refusals = new HashMap<>();
+    private final Map<String, String> reasons = new HashMap<>();
+    private final Map<String, String> refundCurrencies = new HashMap<>();
+    private final Map<String, Long> uncapturedAmounts = new HashMap<>();
+    private final Map<String, Long> overstated = new HashMap<>();
+    private final Set<String> failedAttempts = new HashSet<>();
+    private @Nullable String shownBalance;
+
+    public FakeStripe() throws IOException {
+        super(new StatusNames("succeeded", List.of("failed", "canceled")), Duration.ofDays(1));
+        listen();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return Map.of("account", "acct_1/test", "api-key", API_KEY, "webhook-secrets", WEBHOOK_SECRET);
+    }
+
+    @Override
+    public String paymentId(long number) {
+        return "pi_" + number;
+    }
+
+    @Override
+    public Webhook signed(String event) {
+        long now = Instant.now().getEpochSecond();
+        String signature =
+                Webhook.hexHmac(violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
+        return new Webhook(Map.of("stripe-signature", "t=" + now + ",v1=" + signature), event);
+    }
+
+    /**
+     * Adds a partly captured payment as Stripe showed it before API version 2025-03-31: the uncaptured {@code rest}
+     * appears as its first refund. Example: 60.00 captured of 100.00 shows a refund of 40.00.
+     */
+    public synchronized void capturePartWithRestAsRefund(String payment, long captured, long rest, String currency) {
+        capture(payment, captured, currency);
+        uncapturedAmounts.put(payment, rest);
+        refundInDashboard(payment, rest);
+    }
+
+    /** Adds a refund that another system made {@code ago} before now, and sends its event. */
+    public void refundByHand(String payment, long amount, Duration ago) {
+        refundByOtherSystem(payment, amount, now().minus(ago), true);
+    }
+
+    /**
+     * From now on the API key may read the balance, which shows this many minor units as available. Refunds do not
+     * change it.
+     */
+    public synchronized void showBalance(long available, String currency) {
+        shownBalance = "{\"object\":\"balance\",\"available\":[{\"amount\":%s,\"currency\":\"%s\"}],\"pending\":[]}"
+                .formatted(available, currency.toLowerCase(Locale.ROOT));
+    }
+
+    /** The id of the payment's charge. */
+    public static String chargeOf(String payment) {
+        return payment.replaceFirst("^pi_", "ch_");
+    }
+
+    /** Gives the payment intent an earlier charge that was declined, and returns that charge's id. */
+    public synchronized String addFailedAttempt(String payment) {
+        failedAttempts.add(chargeOf(payment) + FAILED);
+        return chargeOf(payment) + FAILED;
+    }
+
+    /** Adds a Connect destination charge, whose money went to a seller. {@code applicationFee}: zero for none. */
+    public synchronized void captureForSeller(String payment, long captured, String currency, long applicationFee) {
+        capture(payment, captured, currency);
+        applicationFees.put(payment, applicationFee);
+    }
+
+    /** This payment's refunds are shown in another currency than the payment. */
+    public synchronized void showRefundsInCurrency(String payment, String currency) {
+        refundCurrencies.put(payment, currency);
+    }
+
+    /** Every reply and event shows this payment's refunds with this many minor units more than was refunded. */
+    public synchronized void overstateRefunds(String payment, long more) {
+        overstated.put(payment, more);
+    }
+
+    /** From now on the payment's charge shows an {@code amount_refunded} of 0, whatever was refunded. */
+    public synchronized void hideTotal(String payment) {
+        withoutTotal.add(payment);
+    }
+
+    /** Runs the action once, after the next read of this payment was evaluated and before its reply. */
+    public void afterReading(String payment, Runnable action) {
+        beforeAnswering("/v1/payment_intents/" + payment, action);
+    }
+
+    /** The next request for a refund of that payment that is executed gets a 400 with these fields. */
+    public synchronized void refuseNext(String payment, String errorFields) {
+        refusals.put(payment, errorFields);
+    }
+
+    /** From now on this payment's refunds that are pending or have failed show this as their {@code pending_reason} or {@code failure_reason}. */
+    public synchronized void setRefundReason(String payment, String reason) {
+        reasons.put(payment, reason);
+    }
+
+    /** The JSON of a Stripe event with this id about the payment's last refund. */
+    public synchronized String event(String id, String type, String payment) {
+        return eventOf(id, type, json(refundsOf(payment).getLast()));
+    }
+
+    @Override
+    public synchronized List<Long> moved(String payment) {
+        return super.moved(payment).stream()
+                .skip(uncapturedAmounts.containsKey(payment) ? 1 : 0)
+                .toList();
+    }
+
+    @Override
+    String refundId(int number) {
+        return "re_" + number;
+    }
+
+    @Override
+    void onRefundChanged(Refund refund) {
+        publishEvent(number -> eventOf("evt_" + number, "refund.updated", json(refund)));
+    }
+
+    @Override
+    void onDisputeChanged(Payment payment, String status) {
+        publishEvent(number -> eventOf("evt_" + number, "charge.dispute.updated", dispute(payment)));
+    }
+
+    @Override
+    boolean isAuthenticated(Request request) {
+        return request.header("authorization").startsWith("Bearer sk_test_") && !violates(ContractViolation.REFUSES_CREDENTIALS);
+    }
+
+    @Override
+    @Nullable
+    Send readSend(Request request) {
+        if (!request.isPost()) {
+            return null;
+        }
+        Map<String, String> fields = Request.parseForm(request.body());
+        return new Send(
+                namedPayment(fields),
+                request.header("idempotency-key"),
+                Long.parseLong(fields.getOrDefault("amount", "0")),
+                "",
+                fields);
+    }
+
+    @Override
+    Reply execute(Send send) {
+        String refusal = refusals.remove(send.payment());
+        if (refusal != null) {
+            return error(400, "invalid_request_error", refusal);
+        }
+        if (!payments.containsKey(send.payment())) {
+            return error(CommonError.NOT_FOUND);
+        }
+        String invalid = invalidParameter(send);
+        if (invalid != null) {
+            return error(400, "invalid_request_error", "\"message\":\"" + invalid + "\"");
+        }
+        if (lacksFunds(send)) {
+            return error(400, "invalid_request_error", "\"code\":\"balance_insufficient\"");
+        }
+        long left = refundable(send.payment());
+        if (left == 0) {
+            return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
+        }
+        if (send.amount() > left) {
+            // This refusal has no code. Only its message says whether an earlier refund is the cause.
+            String limit = refunded(send.payment()) > 0 ? "unrefunded amount on charge" : "charge amount";
+            return error(
+                    400,
+                    "invalid_request_error",
+                    "\"param\":\"amount\",\"message\":\"Refund amount is greater than " + limit + "\"");
+        }
+        return createRefund(send);
+    }
+
+    private @Nullable String invalidParameter(Send send) {
+        Map<String, String> fields = send.references();
+        boolean reversesTransfer = "true".equals(fields.get("reverse_transfer"));
+        if (reversesTransfer && !applicationFees.containsKey(send.payment())) {
+            return "Cannot reverse transfer on charge ch_1 because it does not have an associated transfer.";
+        }
+        if ("true".equals(fields.get("refund_application_fee"))
+                && (!reversesTransfer || applicationFees.getOrDefault(send.payment(), 0L) == 0)) {
+            return "Attempting to refund_application_fee on ch_1, but it has no application fee or keeps its transfer";
+        }
+        if (!fields.getOrDefault("reason", "duplicate").matches("duplicate|fraudulent|requested_by_customer")) {
+            return "Invalid reason";
+        }
+        return fields.values().stream().anyMatch(value -> value.length() > 500)
+                ? "Metadata values can have up to 500 characters"
+                : null;
+    }
+
+    @Override
+    Reply successReply(Refund refund) {
+        return new Reply(200, json(refund));
+    }
+
+    @Override
+    boolean isStored(Reply reply) {
+        return true;
+    }
+
+    @Override
+    String actionKey(Request read) {
+        return read.path().equals("/v1/refunds") ? namedPayment(read.query()) : read.path();
+    }
+
+    @Override
+    Reply read(Request request) {
+        String named = namedPayment(request.query());
+        if (request.pathSegment(2).equals("balance")) {
+            return shownBalance == null
+                    ? error(
+                            403,
+                            "invalid_request_error",
+                            "\"message\":\"The provided key lacks the permission rak_balance_read\"")
+                    : new Reply(200, shownBalance);
+        }
+        if (request.pathSegment(2).equals("charges")) {
+            return chargeById(request.pathSegment(3));
+        }
+        if (request.pathSegment(2).equals("refunds")) {
+            return request.pathSegment(3).isEmpty()
+                    ? refundsPage(named, request)
+                    : findRefund(request.pathSegment(3)).map(this::successReply).orElse(error(CommonError.NOT_FOUND));
+        }
+        Payment payment = payments.get(named + request.pathSegment(3));
+        if (payment == null || isCharge(request.pathSegment(3))) {
+            return error(CommonError.NOT_FOUND);
+        }
+        return request.pathSegment(2).equals("disputes")
+                ? list(List.of(dispute(payment)), false)
+                : intent(payment, "latest_charge".equals(request.query().get("expand[]")));
+    }
+
+    @Override
+    Reply error(CommonError refusal) {
+        return switch (refusal) {
+            case UNAUTHENTICATED -> error(401, "invalid_request_error", "\"message\":\"Invalid API Key provided\"");
+            case RATE_LIMITED -> error(429, "invalid_request_error", "\"code\":\"rate_limit\"");
+            case KEY_IN_USE -> error(409, "idempotency_error", "\"code\":\"idempotency_key_in_use\"");
+            case KEY_OF_ANOTHER_REQUEST -> error(400, "idempotency_error", "\"param\":\"\"");
+            case INTERNAL -> error(500, "api_error", "\"param\":\"\"");
+            case NOT_FOUND -> error(404, "invalid_request_error", "\"code\":\"resource_missing\"");
+        };
+    }
+
+    private Reply refundsPage(String payment, Request request) {
+        String after = request.query().get("starting_after");
+        int limit = Integer.parseInt(request.query().getOrDefault("limit", "10"));
+        List<Refund> rest = listRefunds(payment).stream()
+                .dropWhile(refund -> after != null && !refund.id().equals(after))
+                .skip(after == null ? 0 : 1)
+                .toList();
+        return list(rest.stream().limit(limit).map(this::json).toList(), rest.size() > limit);
+    }
+
+    /** Stripe refunds and lists by {@code charge} also where the charge has a payment intent. */
+    private String namedPayment(Map<String, String> fields) {
+        String intent = fields.getOrDefault("payment_intent", "");
+        return fields.containsKey("charge") ? paymentOf(fields.get("charge")) : isCharge(intent) ? "" : intent;
+    }
+
+    private String paymentOf(String charge) {
+        return payments.containsKey(charge) ? charge : charge.replaceFirst("^ch_", "pi_");
+    }
+
+    private static boolean isCharge(String id) {
+        return id.startsWith("ch_") || id.startsWith("py_");
+    }
+
+    /** The id of the payment's payment intent as a JSON value; {@code null} for a charge without one. */
+    private static String intentOf(String payment) {
+        return isCharge(payment) ? "null" : "\"" + payment + "\"";
+    }
+
+    private Reply chargeById(String id) {
+        if (failedAttempts.contains(id)) {
+            String payment = paymentOf(id.substring(0, id.length() - FAILED.length()));
+            return new Reply(200, """
+                {"id":"%s","object":"charge","status":"failed","payment_intent":%s,"currency":"%s","amount":%s,\
+                "amount_captured":0,"amount_refunded":0,"disputed":false}\
+                """.formatted(
+                    id, intentOf(payment), currency(payment), payment(payment).captured()));
+        }
+        Payment payment = isCharge(id) ? payments.get(paymentOf(id)) : null;
+        return payment == null ? error(CommonError.NOT_FOUND) : new Reply(200, charge(payment));
+    }
+
+    private String charge(Payment payment) {
+        String id = payment.id();
+        long rest = uncapturedAmounts.getOrDefault(id, 0L);
+        return """
+            {"id":"%s","object":"charge","status":"succeeded","payment_intent":%s,"currency":"%s","amount":%s,\
+            "amount_captured":%s,"amount_refunded":%s,"disputed":%s,%s"application_fee_amount":%s}\
+            """.formatted(
+                        chargeOf(id),
+                        intentOf(id),
+                        currency(id),
+                        authorised.getOrDefault(id, payment.captured() + rest),
+                        payment.captured(),
+                        withoutTotal.contains(id) ? 0 : rest + refunded(id),
+                        disputes.containsKey(id),
+                        applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
+                        applicationFees.get(id));
+    }
+
+    private Reply intent(Payment payment, boolean withCharge) {
+        String id = payment.id();
+        return new Reply(200, """
+            {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
+            """.formatted(
+                        id,
+                        payment.captured(),
+                        currency(id),
+                        applicationFees.containsKey(id) ? "\"transfer_data\":{\"destination\":\"acct_seller\"}," : "",
+                        withCharge ? charge(payment) : "\"" + chargeOf(id) + "\""));
+    }
+
+    private String dispute(Payment payment) {
+        return """
+            {"id":"dp_%1$s","object":"dispute","amount":%2$s,"currency":"%3$s","created":1700000000,\
+            "payment_intent":%5$s,"charge":"%6$s","status":"%4$s"}\
+            """.formatted(
+                        payment.id(),
+                        payment.captured(),
+                        currency(payment.id()),
+                        disputes.get(payment.id()),
+                        intentOf(payment.id()),
+                        chargeOf(payment.id()));
+    }
+
+    private String json(Refund refund) {
+        String metadata = Stream.of("provider_key", "operation_key")
+                .filter(name -> refund.references().containsKey("metadata[" + name + "]"))
+                .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
+                .collect(Collectors.joining(",", "{", "}"));
+        // Only another system's refund shows its time and its balance transaction.
+        String dated = refund.references().equals(OTHER_SYSTEMS_REFERENCES)
+                ? "\"created\":%s,\"balance_transaction\":\"txn_%s\","
+                        .formatted(refund.createdAt().getEpochSecond(), refund.id())
+                : "";
+        return """
+            {"id":"%s","object":"refund","amount":%s,"currency":"%s","payment_intent":%s,"charge":"%s","metadata":%s,\
+            %s%s"status":"%s"}\
+            """.formatted(
+                        refund.id(),
+                        refund.amount() + overstated.getOrDefault(refund.payment(), 0L),
+                        refundCurrencies.getOrDefault(refund.payment(), currency(refund.payment())),
+                        intentOf(refund.payment()),
+                        chargeOf(refund.payment()),
+                        metadata,
+                        dated,
+                        statusDetails(refund),
+                        refund.status());
+    }
+
+    private String statusDetails(Refund refund) {
+        String reason = reasons.get(refund.payment());
+        return switch (refund.status()) {
+            case "requires_action" -> ASKS_FOR_BANK_DETAILS;
+            case "pending" -> reason == null ? "" : "\"pending_reason\":\"" + reason + "\",";
+            case "failed" -> reason == null ? "" : "\"failure_reason\":\"" + reason + "\",";
+            default -> "";
+        };
+    }
+
+    private String currency(String payment) {
+        return payment(payment).currency().toLowerCase(Locale.ROOT);
+    }
+
+    private static String eventOf(String id, String type, String object) {
+        return "{\"id\":\"" + id + "\",\"object\":\"event\",\"type\":\"" + type + "\",\"data\":{\"object\":" + object
+                + "}}";
+    }
+
+    private static Reply list(List<String> items, boolean hasMore) {
+        return new Reply(
+                200, "{\"object\":\"list\",\"has_more\":" + hasMore + ",\"data\":[" + String.join(",", items) + "]}");
+    }
+
+    private static Reply error(int status, String type, String more) {
+        return new Reply(status, "{\"error\":{\"type\":\"" + type + "\"," + more + "}}");
+    }
+}

@@ -1,0 +1,224 @@
+package dev.refundfence.fake;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * A fake provider's payments, refunds and disputes: what has really happened to the money, whatever its replies said.
+ * Amounts are in ISO 4217's minor units, and at Stripe in Stripe's. Thread-safe.
+ */
+public abstract class ProviderRecords {
+
+    record Payment(String id, long captured, String currency) {}
+
+    /** {@code references} holds the request's other fields, such as metadata, by the provider's field names. */
+    record Refund(
+            String id, String payment, long amount, Map<String, String> references, String status, Instant createdAt) {
+
+        Refund withStatus(String now) {
+            return new Refund(id, payment, amount, references, now, createdAt);
+        }
+
+        Refund plus(long more) {
+            return new Refund(id, payment, amount + more, references, status, createdAt);
+        }
+    }
+
+    /** The provider's names for a refund's status: one for a paid refund, and several for a failed or returned one. */
+    record StatusNames(String paid, List<String> unpaid) {}
+
+    /** The references of a refund that another system has made. */
+    static final Map<String, String> OTHER_SYSTEMS_REFERENCES =
+            Map.of("reference", "old-system/return-1", "invoice_id", "return-1", "metadata", "{\"return\":\"1\"}");
+
+    final Map<String, Payment> payments = new HashMap<>();
+    final Map<String, Long> authorised = new HashMap<>();
+    final Map<String, String> disputes = new HashMap<>();
+    final StatusNames statusNames;
+
+    private final Map<String, List<Refund>> refundsByPayment = new HashMap<>();
+    private final Map<String, String> paymentByRefundId = new HashMap<>();
+    private Duration clockOffset = Duration.ZERO;
+    private InstantSource clock = InstantSource.system();
+
+    ProviderRecords(StatusNames statusNames) {
+        this.statusNames = statusNames;
+    }
+
+    /** A payment id in the provider's form. */
+    public abstract String paymentId(long number);
+
+    abstract String refundId(int number);
+
+    /** Called under the lock whenever a refund is made or changes. */
+    abstract void onRefundChanged(Refund refund);
+
+    /** Called under the lock whenever a payment's dispute is opened or changes. */
+    abstract void onDisputeChanged(Payment payment, String status);
+
+    /** The status in which a refund starts. */
+    String initialStatus() {
+        return statusNames.paid();
+    }
+
+    /** Adds a captured payment. */
+    public synchronized void capture(String payment, long captured, String currency) {
+        payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
+    }
+
+    /** Adds a payment of which only a first part is captured. Only Stripe, Mollie and Adyen have such payments. */
+    public synchronized void captureFirstPart(String payment, long captured, long authorisedAmount, String currency) {
+        capture(payment, captured, currency);
+        authorised.put(payment, authorisedAmount);
+    }
+
+    /** Captures a further part of a payment under the same id, as Stripe, Mollie and Adyen do. No webhook is sent. */
+    public synchronized void captureMore(String payment, long more) {
+        capture(payment, payment(payment).captured() + more, payment(payment).currency());
+    }
+
+    /**
+     * Adds a refund that another system made at that time, without any reference of ours. It has been paid.
+     *
+     * @param withWebhook whether its event is created and sent now; an event about a later change is sent in any case
+     * @return the provider's id of the refund
+     */
+    public synchronized String refundByOtherSystem(String payment, long amount, Instant createdAt, boolean withWebhook) {
+        InstantSource present = clock;
+        // The event must carry the refund's date too.
+        clock = InstantSource.fixed(createdAt.minus(clockOffset));
+        try {
+            Refund made = store(payment, amount, OTHER_SYSTEMS_REFERENCES, statusNames.paid());
+            if (withWebhook) {
+                onRefundChanged(made);
+            }
+            return made.id();
+        } finally {
+            clock = present;
+        }
+    }
+
+    /** Adds a refund as if it had been made in the provider's dashboard. */
+    public synchronized void refundInDashboard(String payment, long amount) {
+        addRefund(payment, amount, Map.of(), initialStatus());
+    }
+
+    /** Sets the status of all of this payment's refunds. {@code status} is the provider's name for it. */
+    public synchronized void setStatus(String payment, String status) {
+        replaceRefunds(payment, refund -> refund.withStatus(status));
+        refundsOf(payment).forEach(this::onRefundChanged);
+    }
+
+    /** The bank returns all of this payment's refunds. */
+    public void returnRefunds(String payment) {
+        setStatus(payment, statusNames.unpaid().getFirst());
+    }
+
+    /**
+     * Opens or changes a dispute of the whole payment; {@code status} is the provider's name for it. The fake still
+     * accepts refunds of the payment.
+     */
+    public synchronized void dispute(String payment, String status) {
+        disputes.put(payment, status);
+        if (payments.containsKey(payment)) {
+            onDisputeChanged(payment(payment), status);
+        }
+    }
+
+    /** Moves the provider's clock forward, so that idempotency keys and access tokens expire. */
+    public synchronized void advanceClock(Duration time) {
+        clockOffset = clockOffset.plus(time);
+    }
+
+    /** Replaces the provider's clock. */
+    public synchronized void useClock(InstantSource other) {
+        clock = other;
+    }
+
+    /** The amounts of this payment's refunds that are paid or on their way. */
+    public synchronized List<Long> moved(String payment) {
+        return refundsOf(payment).stream().filter(this::isPaidOrPending).map(Refund::amount).toList();
+    }
+
+    /** The amounts of this payment's refunds that have failed or come back. */
+    public synchronized List<Long> returned(String payment) {
+        return refundsOf(payment).stream()
+                .filter(refund -> !isPaidOrPending(refund))
+                .map(Refund::amount)
+                .toList();
+    }
+
+    /** The provider's ids of all of this payment's refunds, oldest first. */
+    public synchronized List<String> refundIds(String payment) {
+        return refundsOf(payment).stream().map(Refund::id).toList();
+    }
+
+    Refund addRefund(String payment, long amount, Map<String, String> references, String status) {
+        Refund made = store(payment, amount, references, status);
+        onRefundChanged(made);
+        return made;
+    }
+
+    private Refund store(String payment, long amount, Map<String, String> references, String status) {
+        var made = new Refund(refundId(paymentByRefundId.size()), payment, amount, references, status, now());
+        refundsByPayment.computeIfAbsent(payment, first -> new ArrayList<>()).add(made);
+        paymentByRefundId.put(made.id(), payment);
+        return made;
+    }
+
+    void replaceRefunds(String payment, UnaryOperator<Refund> change) {
+        refundsByPayment.getOrDefault(payment, new ArrayList<>()).replaceAll(change);
+    }
+
+    boolean isPaidOrPending(Refund refund) {
+        return !statusNames.unpaid().contains(refund.status());
+    }
+
+    List<Refund> refundsOf(String payment) {
+        return List.copyOf(refundsByPayment.getOrDefault(payment, List.of()));
+    }
+
+    Optional<Refund> refund(String id) {
+        return refundsOf(paymentByRefundId.getOrDefault(id, "")).stream()
+                .filter(refund -> refund.id().equals(id))
+                .findFirst();
+    }
+
+    Payment payment(String id) {
+        return Objects.requireNonNull(payments.get(id), id);
+    }
+
+    long refunded(String payment) {
+        return moved(payment).stream().mapToLong(Long::longValue).sum();
+    }
+
+    long refundable(String payment) {
+        return payment(payment).captured() - refunded(payment);
+    }
+
+    synchronized Instant now() {
+        return clock.instant().plus(clockOffset);
+    }
+
+    /** Formats a time as Adyen and PayPal do: in whole seconds, with the offset of their own time zone. */
+    static String localTime(Instant time, String zone) {
+        return DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx", Locale.ROOT)
+                .format(time.atZone(ZoneId.of(zone)));
+    }
+
+    static int decimals(String currency) {
+        return Currency.getInstance(currency).getDefaultFractionDigits();
+    }
+}

@@ -1,0 +1,39 @@
+package dev.refundfence.fake;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+
+/**
+ * A signed webhook.
+ *
+ * @param headers by name in lower case
+ */
+public record Webhook(Map<String, String> headers, String body) {
+
+    /** Posts it once, and returns the HTTP status; zero if no reply came. */
+    public int postTo(HttpClient client, URI address) throws InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(address)
+                .timeout(Duration.ofSeconds(10))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body));
+        headers.forEach(request::setHeader);
+        try {
+            return client.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                    .statusCode();
+        } catch (IOException unreachable) {
+            return 0;
+        }
+    }
+
+    /** The text's HMAC-SHA256 under this secret, in hexadecimal. */
+    public static String hexHmac(String secret, String text) {
+        return HexFormat.of().formatHex(Crypto.hmacSha256(secret.getBytes(StandardCharsets.UTF_8), text));
+    }
+}

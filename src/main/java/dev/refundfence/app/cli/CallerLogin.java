@@ -1,0 +1,47 @@
+package dev.refundfence.app.cli;
+
+import dev.refundfence.signature.Signable;
+import dev.refundfence.signature.Signer;
+import dev.refundfence.signature.SigningSecret;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * A caller's credentials and the application's address. They come from the environment or the running stack, never
+ * from arguments, which other processes can read.
+ */
+record CallerLogin(String url, String caller, String secret) {
+
+    /** Throws an {@link IllegalArgumentException} that names any missing variable. */
+    static CallerLogin find(Map<String, String> environment, Path folder) {
+        String url = LocalStack.applicationUrl(environment, folder);
+        String caller = environment.get("REFUNDS_CALLER");
+        String secret = environment.get("REFUNDS_SECRET");
+        if (caller != null && secret != null) {
+            return new CallerLogin(url, caller, secret);
+        }
+        return LocalStack.running(folder)
+                .flatMap(LocalStack::caller)
+                .filter(login -> secret == null && (caller == null || caller.equals(login.name())))
+                .map(login -> new CallerLogin(url, login.name(), login.secret()))
+                .orElseThrow(() -> new IllegalArgumentException("which caller asks? Set "
+                        + (caller == null ? "REFUNDS_CALLER to its name" : "")
+                        + (caller == null && secret == null ? " and " : "")
+                        + (secret == null ? "REFUNDS_SECRET to what it signs with" : "")
+                        + ", or start a stack with ./refunds up, which has a caller"));
+    }
+
+    ApiClient apiClient() {
+        var signer = new Signer(caller, SigningSecret.of(secret));
+        return new ApiClient(url, "/v1", (headers, method, address, bodySha256) -> {
+            signer.sign(Signable.ofHash(method.name(), address, bodySha256, null))
+                    .forEach(headers::set);
+        });
+    }
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return caller + " at " + url;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.refundfence.app.cli;
+
+import static dev.refundfence.app.cli.ApiClient.encode;
+
+import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.app.settlement.StatementText;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.store.settlement.SettlementFile;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** Uploads a provider's settlement file, and prints the statement that compares it with our records. */
+@Command(
+        name = "settlement",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Compares a provider's settlement file with our records, and prints the totals and every difference.",
+            "Safe to repeat: the same file changes nothing and gives the current statement."
+        },
+        footer = {
+            "Takes the reports of Stripe, Adyen and PayPal as they are downloaded, and CSV with the header",
+            "provider_refund_id,amount_minor,currency,status. See docs/how-to/close-the-day.md.",
+            "Exit status: 0 nothing is open, 1 a difference is open, 2 the file is refused and nothing was stored."
+        })
+final class SettlementCommand extends PrintingCommand {
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int POLLS_PER_PROGRESS_LINE = 5;
+
+    // Progress is printed only for a file that is larger than this.
+    private static final long LARGE_FILE_BYTES = 1_000_000;
+
+    @Parameters(index = "0", paramLabel = "PROVIDER", description = "The provider's name in the configuration.")
+    private String provider;
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "The file; - for standard input.")
+    private String file;
+
+    @Option(names = "--since", paramLabel = "DAY", description = "Compare from this day on (2026-12-24, UTC).")
+    private @Nullable String since;
+
+    @Option(
+            names = "--refunds",
+            paramLabel = "N",
+            description = "Refuse the file unless it has this many refunds, as the provider's summary shows.")
+    private @Nullable Long refunds;
+
+    @Option(names = "--force", description = "Accept a file that seems to be cut off, or to be of another account.")
+    private boolean force;
+
+    @Option(
+            names = "--explain",
+            paramLabel = "REFUND_ID",
+            description = "Close this refund's open difference; may be repeated. Books nothing.")
+    private List<String> refundIdsToExplain = new ArrayList<>();
+
+    @Option(names = "--reason", description = "With --explain: what you found out.")
+    private @Nullable String reason;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        checkOptions();
+        InputFile input = InputFile.of(file);
+        boolean isLarge = input.size() > LARGE_FILE_BYTES;
+        ApiClient api = ApiClient.forOperator();
+        if (isLarge) {
+            // Checks the login and the provider with a small request first. The HTTP client would miss a refusal that
+            // arrives while it is still sending a large body.
+            api.get("/providers/" + encode(provider));
+            printProgress("checking " + input.size() / 1_000_000 + " MB");
+        }
+        String path = awaitStatement(api, upload(api, input));
+        if (isLarge) {
+            printProgress("making the statement");
+        }
+        JsonNode statement = statement(api, path);
+        if (reason != null) {
+            saveExplanations(api, path, statement, reason);
+            statement = statement(api, path);
+        }
+        print(statement, new StatementText(out(), statement)::print);
+        return statement.path("open").asLong() == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
+    }
+
+    /** Runs before the upload, because the exit status of a usage error, 2, promises that nothing was stored. */
+    private void checkOptions() {
+        if (refundIdsToExplain.isEmpty() != (reason == null)) {
+            throw new IllegalArgumentException("--explain and --reason go together");
+        }
+        try {
+            Optional.ofNullable(reason).ifPresent(Settlements::checkReason);
+            Optional.ofNullable(since).ifPresent(Settlements::parseSince);
+        } catch (ProblemException wrong) {
+            throw new IllegalArgumentException("--" + wrong.problem().detail(), wrong);
+        }
+    }
+
+    private JsonNode upload(ApiClient api, InputFile input) throws IOException {
+        String path = "/settlements/" + encode(provider) + "?force=" + force + "&name=" + encode(input.name())
+                + (refunds == null ? "" : "&refunds=" + refunds);
+        Reply reply = api.upload(path, input, sent -> {});
+        // A refused file gets exit status 2 through IllegalArgumentException, because 1 means an open difference.
+        if (reply.code().equals(OperatorProblem.FILE_DOUBTFUL.word())) {
+            throw new IllegalArgumentException(reply.detail() + ". If the file is right, add --force");
+        }
+        if (List.of(400, 404, 413, 422).contains(reply.status())
+                && !reply.code().isEmpty()) {
+            throw new IllegalArgumentException(reply.detail());
+        }
+        return api.requireSuccess(reply);
+    }
+
+    private JsonNode statement(ApiClient api, String path) {
+        String query = since == null ? "" : "?since=" + encode(since);
+        return api.requireSuccess(api.download(path + "/statement" + query, null));
+    }
+
+    /** Waits until the application has stored and compared the file, and returns the file's path in the API. */
+    private String awaitStatement(ApiClient api, JsonNode uploaded) throws InterruptedException {
+        String path = "/settlements/" + uploaded.path("id").asLong();
+        JsonNode current = uploaded;
+        for (int polls = 0; !current.path("state").asString().equals(SettlementFile.DONE); polls++) {
+            if (current.path("state").asString().equals(SettlementFile.INTERRUPTED)) {
+                throw new RefusedException(
+                        "the application stopped storing the file, and none of it counts; run the same command again");
+            }
+            if (polls % POLLS_PER_PROGRESS_LINE == 0) {
+                printProgress(current.path("state").asString() + ": " + current.path("lines_done").asLong() + " of "
+                        + current.path("content").path("refund_lines").asLong() + " refund lines");
+            }
+            Thread.sleep(POLL_INTERVAL);
+            current = api.get(path);
+        }
+        return path;
+    }
+
+    private void saveExplanations(ApiClient api, String path, JsonNode statement, String why) {
+        List<Map<String, Object>> explanations = new ArrayList<>();
+        for (String id : refundIdsToExplain) {
+            List<JsonNode> found = statement
+                    .path("differences")
+                    .valueStream()
+                    .filter(difference ->
+                            difference.path("provider_refund_id").asString().equals(id))
+                    .toList();
+            if (found.isEmpty()) {
+                throw new RefusedException("the statement lists no difference of " + id + "; nothing was explained");
+            }
+            found.stream()
+                    .filter(difference -> difference.path("open").asBoolean())
+                    .forEach(difference -> explanations.add(Map.of(
+                            "provider_refund_id",
+                            id,
+                            "digest",
+                            difference.path("digest").asString(),
+                            "reason",
+                            why)));
+        }
+        explanations.forEach(explanation -> api.post(path + "/explanations", explanation));
+    }
+}

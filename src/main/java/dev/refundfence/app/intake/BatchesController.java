@@ -1,0 +1,156 @@
+package dev.refundfence.app.intake;
+
+import static dev.refundfence.http.SignedPaths.CALLER;
+
+import dev.refundfence.app.batch.BatchResponse;
+import dev.refundfence.app.batch.BatchResponse.BatchPage;
+import dev.refundfence.app.batch.BatchResponse.LinePage;
+import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.core.Caller;
+import dev.refundfence.http.CsvBody;
+import dev.refundfence.store.batch.Batches.Actor;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** A caller's own batches. Every request is idempotent. */
+@RestController
+@RequestMapping("/v1/batches")
+class BatchesController {
+    private final BatchApi api;
+
+    BatchesController(BatchApi api) {
+        this.api = api;
+    }
+
+    /**
+     * The start of a batch.
+     *
+     * @param digest The batch's {@code digest}, which came with its preview.
+     */
+    record StartBody(String digest) {}
+
+    /**
+     * Uploads a file of refunds, which is then checked in the background. Nothing is paid before the start. The body is the file itself,
+     * with {@code Content-Type: text/csv} and at most 256 MiB. The same bytes again give the same batch, unless that was cancelled.
+     *
+     * @param name The file's name, for display.
+     */
+    @PostMapping
+    @Operation(operationId = "uploadBatch", summary = "Upload a file of refunds; safe to repeat")
+    @ApiResponse(responseCode = "200", description = "Already uploaded")
+    @ApiResponse(responseCode = "201", description = "Uploaded")
+    ResponseEntity<BatchResponse> upload(
+            @RequestAttribute(CALLER) String caller,
+            @RequestParam(required = false) @Nullable String name,
+            @RequestBody(
+                            required = true,
+                            content =
+                                    @Content(
+                                            mediaType = "text/csv",
+                                            schema = @Schema(type = "string", format = "binary")))
+                    CsvBody file)
+            throws IOException {
+        return api.upload(caller(caller), caller, name, file.open());
+    }
+
+    /**
+     * Lists batches, the newest first.
+     *
+     * @param limit The size of the page, from 1 to 500. The default is 100.
+     * @param cursor The {@code next_cursor} of the page before.
+     */
+    @GetMapping
+    @Operation(operationId = "listBatches", summary = "List batches, newest first")
+    BatchPage list(
+            @RequestAttribute(CALLER) String caller,
+            @RequestParam(required = false) @Nullable String limit,
+            @RequestParam(required = false) @Nullable String cursor) {
+        return api.list(caller(caller), limit, cursor);
+    }
+
+    /** Shows a batch with its preview and its progress. */
+    @GetMapping("/{id}")
+    @Operation(operationId = "getBatch", summary = "Get a batch with its preview and progress")
+    BatchResponse show(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
+        return api.show(caller(caller), id);
+    }
+
+    /**
+     * Lists the checked lines of a batch.
+     *
+     * @param verdict Only lines with this verdict, such as {@code refused} or {@code looks_repeated}.
+     * @param limit The size of the page, from 1 to 500. The default is 100.
+     * @param cursor The {@code next_cursor} of the page before.
+     */
+    @GetMapping("/{id}/lines")
+    @Operation(operationId = "listBatchLines", summary = "List a batch's lines, for example the refused ones")
+    LinePage lines(
+            @RequestAttribute(CALLER) String caller,
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String verdict,
+            @RequestParam(required = false) @Nullable String limit,
+            @RequestParam(required = false) @Nullable String cursor) {
+        return api.lines(caller(caller), id, verdict, limit, cursor);
+    }
+
+    /** Starts to pay a checked batch. If it has {@code needs_approval}, only an approver can start it. */
+    @PostMapping("/{id}/start")
+    @Operation(operationId = "startBatch", summary = "Start to pay a checked batch")
+    BatchResponse start(
+            @RequestAttribute(CALLER) String caller,
+            @PathVariable String id,
+            @RequestBody(required = true) StartBody body) {
+        return api.start(caller(caller), id, body.digest());
+    }
+
+    /** Stops every send that has not begun. */
+    @PostMapping("/{id}/pause")
+    @Operation(operationId = "pauseBatch", summary = "Pause a batch")
+    BatchResponse pause(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
+        return api.pause(caller(caller), id, null);
+    }
+
+    /** Ends a pause. Only an operator can end a pause that an operator or a failover has caused. */
+    @PostMapping("/{id}/resume")
+    @Operation(operationId = "resumeBatch", summary = "Resume a paused batch")
+    BatchResponse resume(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
+        return api.resume(caller(caller), id);
+    }
+
+    /** Cancels every line whose send has not begun. Refunds that were already sent go on to their end. */
+    @PostMapping("/{id}/cancel")
+    @Operation(operationId = "cancelBatch", summary = "Cancel what is not sent yet")
+    BatchResponse cancel(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
+        return api.cancel(caller(caller), id, null);
+    }
+
+    /** Downloads the uploaded file with the present outcome on each line, at any time after the check. */
+    @GetMapping("/{id}/result")
+    @Operation(operationId = "getBatchResult", summary = "Download the file with an outcome on each line")
+    @ApiResponse(
+            responseCode = "200",
+            description = "OK",
+            content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
+    void result(@RequestAttribute(CALLER) String caller, @PathVariable String id, HttpServletResponse response)
+            throws IOException {
+        api.sendResult(caller(caller), id, response);
+    }
+
+    private static Actor caller(String caller) {
+        return Actor.caller(new Caller(caller));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.refundfence.app.intake;
+
+import dev.refundfence.app.reviews.RequestSecurityChecks;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestAuthenticator;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies a caller by {@code Authorization: Bearer <key>}. Keys are long and random, so a fast hash is enough.
+ *
+ * @param callers the callers' names by the SHA-256 of their keys, in lower-case hex
+ */
+record BearerKeys(Map<String, String> callers) implements RequestAuthenticator.BearerKeyResolver {
+
+    private static final Pattern HEADER = Pattern.compile("(?i:Bearer) (\\p{Graph}{32,})");
+
+    @Override
+    public @Nullable String callerOf(HttpServletRequest request) {
+        String header = request.getHeader("Authorization");
+        // A signed request is checked by its signature. Its Authorization header may be a proxy's own login.
+        if (header == null || request.getHeader("Signature") != null) {
+            return null;
+        }
+        if (RequestSecurityChecks.checkTls(request) != null) {
+            throw new ProblemException(
+                    IntakeProblem.HTTPS_REQUIRED,
+                    "a bearer key is taken only over https or from this machine, and one that was sent in the clear"
+                            + " should be replaced; behind a TLS proxy set server.forward-headers-strategy=native");
+        }
+        Matcher key = HEADER.matcher(header);
+        String caller = key.matches() ? callers.get(Sha256.hex(key.group(1))) : null;
+        if (caller == null) {
+            throw new ProblemException(
+                    IntakeProblem.BEARER_KEY_INVALID,
+                    "Authorization must be Bearer and a key of at least 32 characters, whose SHA-256 is one of"
+                            + " refunds.callers.<caller>.bearer-key-hashes");
+        }
+        return caller;
+    }
+}

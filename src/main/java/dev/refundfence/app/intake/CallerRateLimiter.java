@@ -1,0 +1,53 @@
+package dev.refundfence.app.intake;
+
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.http.CallerRequestLimits;
+import dev.refundfence.http.ProblemException;
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.ConsumptionProbe;
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Limits each caller's requests per second on this instance, with bursts of twice that size, and its requests at once,
+ * so that one caller cannot slow down the others. Thread-safe.
+ */
+final class CallerRateLimiter implements CallerRequestLimits {
+
+    private static final int BURST = 2;
+
+    private final Map<String, Bucket> buckets;
+    private final Bulkhead bulkhead;
+
+    /** {@code perSecond}: each caller's limit by its name; more than zero. */
+    CallerRateLimiter(Map<String, Integer> perSecond, Bulkhead bulkhead) {
+        this.bulkhead = bulkhead;
+        buckets = perSecond.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, client -> bucket(client.getValue())));
+    }
+
+    private static Bucket bucket(int perSecond) {
+        return Bucket.builder()
+                .addLimit(limit ->
+                        limit.capacity((long) BURST * perSecond).refillGreedy(perSecond, Duration.ofSeconds(1)))
+                .build();
+    }
+
+    @Override
+    public void admit(String caller, HttpServletRequest request) {
+        Bucket bucket = buckets.get(caller);
+        if (bucket == null) {
+            throw new IllegalArgumentException("client " + caller + " has a secret but no request limit");
+        }
+        ConsumptionProbe spent = bucket.tryConsumeAndReturnRemaining(1);
+        if (!spent.isConsumed()) {
+            throw new ProblemException(
+                    IntakeProblem.RATE_LIMITED,
+                    "this caller sends too many requests; wait for as long as Retry-After says, then send the same request again",
+                    Duration.ofNanos(spent.getNanosToWaitForRefill()));
+        }
+        bulkhead.admit(Bulkhead.Principal.caller(caller), request);
+    }
+}

@@ -1,0 +1,164 @@
+package dev.refundfence.app.intake;
+
+import dev.refundfence.http.ApiDocument;
+import dev.refundfence.refund.RefundState;
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.PathItem;
+import io.swagger.v3.oas.models.media.Content;
+import io.swagger.v3.oas.models.media.DateTimeSchema;
+import io.swagger.v3.oas.models.media.IntegerSchema;
+import io.swagger.v3.oas.models.media.MediaType;
+import io.swagger.v3.oas.models.media.ObjectSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.parameters.HeaderParameter;
+import io.swagger.v3.oas.models.parameters.RequestBody;
+import io.swagger.v3.oas.models.responses.ApiResponse;
+import io.swagger.v3.oas.models.responses.ApiResponses;
+import io.swagger.v3.oas.models.security.SecurityRequirement;
+import io.swagger.v3.oas.models.security.SecurityScheme;
+import io.swagger.v3.oas.models.servers.Server;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springdoc.webmvc.api.MultipleOpenApiWebMvcResource;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves the callers' OpenAPI document, and adds what only their API has: the states, the bearer key and the events. */
+@RestController
+@ConditionalOnProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
+class CallersDocument {
+
+    static final String GROUP = "callers";
+
+    // The fields of a refund in the API that a refund in an event does not have.
+    private static final List<String> NOT_IN_EVENTS = List.of(
+            "reason",
+            "metadata",
+            "bulk",
+            "bank_reference",
+            "queue_position",
+            "expected_send_at",
+            "replayed",
+            "workflow_id");
+
+    private final MultipleOpenApiWebMvcResource documents;
+
+    CallersDocument(MultipleOpenApiWebMvcResource documents) {
+        this.documents = documents;
+    }
+
+    /** Needs no login, unlike springdoc's own paths, which are under {@code /operator/v1}. */
+    @GetMapping(path = "/v3/api-docs", produces = "application/json")
+    byte[] serve(HttpServletRequest request) throws IOException {
+        return documents.openapiJson(request, "", GROUP, Locale.ENGLISH);
+    }
+
+    static void complete(OpenAPI document, String subPath) {
+        document.servers(List.of(new Server().url(subPath.isEmpty() ? "/" : subPath)));
+        document.getPaths().values().stream()
+                .flatMap(path -> path.readOperations().stream())
+                .forEach(operation -> operation.tags(List.of("refunds")));
+        ApiDocument.requireSignature(document);
+        document.schemaRequirement(
+                        "bearerKey",
+                        new SecurityScheme()
+                                .type(SecurityScheme.Type.HTTP)
+                                .scheme("bearer")
+                                .description("For a caller that has a bearer key; only over TLS or loopback"))
+                .addSecurityItem(new SecurityRequirement().addList("bearerKey"));
+        document.schema("RefundState", oneOf(Stream.of(RefundState.values()).map(RefundState::word)));
+        Schema<?> refund =
+                Objects.requireNonNull(document.getComponents().getSchemas().get("RefundResponse"));
+        refund.addProperty("state", named("RefundState"));
+        document.schema("RefundEventData", withoutWhatEventsLack(refund));
+        document.schema("OutflowEventData", outflow());
+        document.schema("BatchEventData", batch());
+        addEvent(
+                document,
+                "Refund",
+                Stream.of(
+                                "accepted",
+                                "succeeded",
+                                "failed",
+                                "manual_review",
+                                "returned",
+                                "paid_another_way",
+                                "cancelled")
+                        .map(type -> "refund." + type));
+        addEvent(document, "Outflow", Stream.of("outside.booked", "outside.reversed"));
+        addEvent(document, "Batch", Stream.of("batch.finished"));
+    }
+
+    private static Schema<?> withoutWhatEventsLack(Schema<?> refund) {
+        Schema<?> data = new ObjectSchema();
+        refund.getProperties().forEach((name, field) -> {
+            if (!NOT_IN_EVENTS.contains(name)) {
+                data.addProperty(name, field);
+            }
+        });
+        return data.required(refund.getRequired().stream()
+                .filter(name -> !NOT_IN_EVENTS.contains(name))
+                .toList());
+    }
+
+    private static Schema<?> batch() {
+        Schema<?> data = new ObjectSchema();
+        data.addProperty("batch_id", new IntegerSchema().format("int64"));
+        data.addProperty("caller", new StringSchema());
+        data.addProperty("state", oneOf(Stream.of("finished", "cancelled")));
+        data.addProperty("lines", new IntegerSchema());
+        data.addProperty("outcomes", new ObjectSchema().additionalProperties(new IntegerSchema()));
+        data.addProperty("created_at", new DateTimeSchema());
+        data.addProperty("ended_at", new DateTimeSchema());
+        return data.required(List.copyOf(data.getProperties().keySet()));
+    }
+
+    private static Schema<?> outflow() {
+        Schema<?> data = new ObjectSchema();
+        List<String> texts = List.of("caller", "payment_id", "provider", "kind", "reference", "state", "source");
+        texts.forEach(name -> data.addProperty(name, new StringSchema()));
+        data.addProperty("amount_minor", new IntegerSchema().format("int64"));
+        data.addProperty("currency", new StringSchema());
+        data.addProperty("created_at", new DateTimeSchema());
+        data.addProperty("updated_at", new DateTimeSchema());
+        return data.required(texts);
+    }
+
+    private static void addEvent(OpenAPI document, String about, Stream<String> types) {
+        Schema<?> event = new ObjectSchema();
+        event.addProperty("type", oneOf(types));
+        event.addProperty("timestamp", new DateTimeSchema());
+        event.addProperty("data", named(about + "EventData"));
+        document.schema(about + "Event", event.required(List.of("type", "timestamp", "data")));
+        Operation post = new Operation()
+                .operationId("on" + about + "Event")
+                .summary("Sent to the caller's receiver, signed as in Standard Webhooks")
+                .security(List.of())
+                .requestBody(new RequestBody()
+                        .required(true)
+                        .content(new Content()
+                                .addMediaType("application/json", new MediaType().schema(named(about + "Event")))))
+                .responses(new ApiResponses().addApiResponse("2XX", new ApiResponse().description("Received")));
+        Stream.of("webhook-id", "webhook-timestamp", "webhook-signature")
+                .forEach(name -> post.addParametersItem(
+                        new HeaderParameter().name(name).required(true).schema(new StringSchema())));
+        document.addWebhooks(about + "Event", new PathItem().post(post));
+    }
+
+    private static Schema<?> oneOf(Stream<String> words) {
+        var schema = new StringSchema();
+        words.forEach(schema::addEnumItem);
+        return schema;
+    }
+
+    private static Schema<?> named(String name) {
+        return new Schema<>().$ref(name);
+    }
+}

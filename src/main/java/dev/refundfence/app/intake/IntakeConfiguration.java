@@ -1,0 +1,94 @@
+package dev.refundfence.app.intake;
+
+import dev.refundfence.app.batch.BatchProblem;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.http.ApiDocument;
+import dev.refundfence.http.ErrorPage;
+import dev.refundfence.http.HeaderLimitFilter;
+import dev.refundfence.http.NoncePruning;
+import dev.refundfence.http.Nonces;
+import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.RequestAuthenticator;
+import dev.refundfence.http.SignedPaths;
+import dev.refundfence.signature.CallerSecrets;
+import dev.refundfence.signature.SignatureVerifier;
+import dev.refundfence.signature.SigningSecret;
+import dev.refundfence.sql.SeenNonces;
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springdoc.core.models.GroupedOpenApi;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.MediaType;
+import org.springframework.web.accept.HeaderContentNegotiationStrategy;
+import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/** Wires the callers' HTTP API: authentication, rate limits and the OpenAPI document. */
+@Configuration(proxyBeanMethods = false)
+@Import({ErrorPage.class, HeaderLimitFilter.class})
+class IntakeConfiguration implements WebMvcConfigurer {
+
+    /**
+     * Always responds with JSON, because a 406 would come after the refund was stored. Only the actuator negotiates the
+     * format.
+     */
+    @Override
+    public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
+        negotiation.strategies(List.of(request -> ((HttpServletRequest) request.getNativeRequest())
+                        .getServletPath()
+                        .startsWith("/actuator/")
+                ? new HeaderContentNegotiationStrategy().resolveMediaTypes(request)
+                : List.of(MediaType.APPLICATION_JSON, MediaType.ALL)));
+    }
+
+    @Bean
+    SignedPaths signedCalls(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
+        Map<String, List<SigningSecret>> secrets = new HashMap<>();
+        Map<String, Integer> perSecond = new HashMap<>();
+        Map<String, String> byKey = new HashMap<>();
+        properties.callers().forEach((caller, callerSettings) -> {
+            callerSettings.bearerKeyHashes().forEach(hash -> byKey.put(hash, caller));
+            // The list of validation errors is ignored, because the secrets were validated at start-up.
+            secrets.put(caller, CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), new ArrayList<>()));
+            perSecond.put(caller, callerSettings.requestsPerSecond());
+        });
+        return new SignedPaths(
+                "/v1/**",
+                new RequestAuthenticator(
+                        new SignatureVerifier(secrets, properties.signatureWindow()),
+                        new CallerNonces(nonces, Nonces.retention(properties.signatureWindow())),
+                        new CallerRateLimiter(perSecond, bulkhead),
+                        Clock.systemUTC(),
+                        new BearerKeys(Map.copyOf(byKey))));
+    }
+
+    @Bean
+    NoncePruning noncePruning(SeenNonces nonces, RefundsProperties properties) {
+        return new NoncePruning(nonces, properties.signatureWindow());
+    }
+
+    @Bean
+    GroupedOpenApi callersGroup(@Value("${server.servlet.context-path:}") String subPath) {
+        var additions = new ApiDocument(
+                "Refunds",
+                Stream.<ProblemCode[]>of(IntakeProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
+                        .flatMap(Stream::of)
+                        .toList(),
+                document -> CallersDocument.complete(document, subPath));
+        return GroupedOpenApi.builder()
+                .group(CallersDocument.GROUP)
+                .pathsToMatch("/v1/**")
+                .addOperationCustomizer(additions)
+                .addOpenApiCustomizer(additions)
+                .build();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.refundfence.app.intake;
+
+import dev.refundfence.http.ProblemCode;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.RefusalCode;
+import java.time.Duration;
+
+/** The problem codes of the callers' API, in the order in which they are checked. */
+enum IntakeProblem implements ProblemCode {
+    /**
+     * A bearer key came from another machine without TLS. Use https, and replace that key. Behind a TLS proxy, set
+     * {@code server.forward-headers-strategy=native}.
+     */
+    HTTPS_REQUIRED(403, "TLS required"),
+    /**
+     * The bearer key is malformed or unknown. Send a key of at least 32 characters whose SHA-256 is in the caller's
+     * {@code bearer-key-hashes}.
+     */
+    BEARER_KEY_INVALID(401, "Bearer key invalid"),
+    /**
+     * The caller is over its {@code requests-per-second}. Wait as {@code Retry-After} says, and send the same request
+     * again.
+     */
+    RATE_LIMITED(429, "Too many requests"),
+    /**
+     * The caller's name or the operation key is malformed. Use a key of 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}.
+     */
+    IDEMPOTENCY_KEY_INVALID(400, "Idempotency-Key invalid"),
+    /**
+     * A field is malformed, or the provider cannot have a payment with this id or amount. Fix the field that
+     * {@code detail} names.
+     */
+    BODY_INVALID(400, "Body invalid"),
+    /**
+     * The key was used with another payment, amount or currency. The stored refund is unchanged. Fix the caller: each
+     * decision to refund needs its own key.
+     */
+    OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),
+    /**
+     * This caller has registered no such payment, or the provider shows no captured payment of this id. Register it or check its id, and
+     * retry with the same key.
+     */
+    PAYMENT_UNKNOWN(422, "Payment unknown"),
+    /** The payment was taken in another currency. Fix the currency, and use the same key. */
+    CURRENCY_MISMATCH(422, "Currency differs from the payment's"),
+    /**
+     * The provider is not configured, or not with this account. Check both. If it is still being added, retry later
+     * with the same key.
+     */
+    PROVIDER_UNKNOWN(422, "Provider unknown"),
+    /**
+     * The provider had to be asked about the payment, and has not answered. Nothing was stored. Wait as {@code Retry-After} says, and send
+     * the same request again.
+     */
+    PROVIDER_UNAVAILABLE(503, "Provider unavailable"),
+    /**
+     * The payment's {@code earlier_refunds} exceed what was captured, contradict the provider, or name a refund of another payment. Nothing
+     * was stored. Fix the entry that {@code detail} names, and ask for no refund of this payment until then.
+     */
+    HISTORY_INVALID(422, "Earlier refunds invalid"),
+    /** The currency is not an upper-case ISO 4217 code that a country uses today. Fix it. */
+    CURRENCY_INVALID(422, "Currency invalid"),
+    /**
+     * The amount is not positive, is too large, or cannot be expressed at the provider. Fix it, and use the same key.
+     */
+    AMOUNT_INVALID(422, "Amount invalid"),
+    /**
+     * The payment is disputed. This key stays refused. If money is still owed after the dispute, ask with a new key.
+     */
+    PAYMENT_DISPUTED(422, "Payment disputed"),
+    /**
+     * The amount is more than is left of the payment. This key stays refused. Read the payment's
+     * {@code refundable_minor}; a new decision needs a new key.
+     */
+    EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
+    /**
+     * The amount would fit without another refund that awaits its approval, or without money that is only reported to
+     * have left. Retry later, with the same key.
+     */
+    BALANCE_UNDECIDED(422, "More than what is left of the payment for now"),
+    /**
+     * The amount is more than the caller may still refund today in this currency. Retry with the same key after 00:00
+     * UTC, or when the limit is raised.
+     */
+    DAILY_LIMIT_EXCEEDED(422, "More than the caller may refund today"),
+    /**
+     * The id belongs to another payment, the provider's payment already has another id or owner, or it is too late for this correction.
+     * Read {@code detail}, and register each payment under one id only.
+     */
+    PAYMENT_CONFLICT(409, "Payment exists and differs"),
+    /** A send was begun, so the refund cannot be cancelled. Wait for its outcome. */
+    ALREADY_BEGUN(409, "Refund already begun"),
+    /** The refund has ended, so it cannot be cancelled. Read its state. */
+    ALREADY_CLOSED(409, "Refund already closed"),
+    /**
+     * The refund cannot be cancelled now, for example because a worker holds it or it is in review. Wait as
+     * {@code Retry-After} says, and try again. Only operators can end a refund in review.
+     */
+    IN_PROGRESS(409, "Refund in progress");
+
+    private final int status;
+    private final String title;
+
+    IntakeProblem(int status, String title) {
+        this.status = status;
+        this.title = title;
+    }
+
+    /** Turns the store's refusal of a refund or payment into an HTTP problem with the same code. */
+    static ProblemException of(RefusalCode code, String message) {
+        return new ProblemException(
+                valueOf(code.name()), message, code == RefusalCode.PROVIDER_UNAVAILABLE ? Duration.ofSeconds(1) : null);
+    }
+
+    @Override
+    public int status() {
+        return status;
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+}

@@ -1,0 +1,344 @@
+package dev.refundfence.app.intake;
+
+import static dev.refundfence.http.SignedPaths.CALLER;
+
+import dev.refundfence.activity.Registrations;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Caller;
+import dev.refundfence.http.Created;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.store.inbox.DisputeInbox;
+import dev.refundfence.store.intake.RegisterAnswer;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.payment.Payments.StoredPayment;
+import dev.refundfence.store.query.RefundFilter;
+import dev.refundfence.store.query.RefundSearch;
+import dev.refundfence.workflow.contract.PaymentRequest;
+import dev.refundfence.workflow.contract.PaymentRequestValidator;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Registers, corrects and shows captured payments. */
+@RestController
+@RequestMapping("/v1/payments/{paymentId}")
+class PaymentsController {
+
+    /** The most refunds shown with a payment. {@code GET /v1/refunds} lists all. */
+    static final int MAX_LISTED = 100;
+
+    private final Registrations registrations;
+    private final Payments payments;
+    private final RefundSearch refunds;
+    private final DisputeInbox disputes;
+
+    PaymentsController(Registrations registrations, Payments payments, RefundSearch refunds, DisputeInbox disputes) {
+        this.registrations = registrations;
+        this.payments = payments;
+        this.refunds = refunds;
+        this.disputes = disputes;
+    }
+
+    /**
+     * The body of a registration.
+     *
+     * @param provider The provider's name in the settings.
+     * @param providerAccount The provider's account that took the payment. If it is given, it must be the configured
+     *     one.
+     * @param providerPaymentId The provider's id of the payment, in a form that the provider's page gives.
+     * @param capturedMinor All that was captured so far. Where the provider's page says so, leave it and the currency out, and the provider is asked.
+     * @param currency The ISO 4217 code, in upper case.
+     * @param earlierRefunds All refunds of the payment that were not made through this service, at most 500 (see docs/how-to/change-over.md).
+     */
+    @Schema(example = """
+            {"provider":"ledger","provider_payment_id":"wallet-7/order-1001","captured_minor":4500,"currency":"TWD"}""")
+    record PaymentBody(
+            String provider,
+            @Nullable String providerAccount,
+            String providerPaymentId,
+            @Nullable Long capturedMinor,
+            @Nullable String currency,
+            @Nullable List<EarlierRefundBody> earlierRefunds) {
+
+        PaymentRequest request(String caller, String paymentId) {
+            if (earlierRefunds != null && earlierRefunds.stream().anyMatch(Objects::isNull)) {
+                throw StrictJson.invalid("earlier_refunds must be a list of objects");
+            }
+            List<EarlierRefund> earlier = earlierRefunds == null
+                    ? null
+                    : earlierRefunds.stream().map(EarlierRefundBody::parsed).toList();
+            return new PaymentRequest(
+                    caller,
+                    paymentId,
+                    provider,
+                    providerAccount,
+                    providerPaymentId,
+                    capturedMinor,
+                    currency,
+                    earlier,
+                    null);
+        }
+    }
+
+    /**
+     * A refund that another system has made.
+     *
+     * @param amountMinor Its amount, in the payment's currency.
+     * @param refundedAt When it was made: a day such as 2026-06-14, or a time with its offset such as 2026-06-14T09:30:00Z.
+     * @param providerRefundId The provider's id of it.
+     * @param operationKey The key under which you asked for it. A request under this key then gets this refund as its answer, and pays nothing.
+     */
+    record EarlierRefundBody(
+            long amountMinor,
+            @Nullable String refundedAt,
+            @Nullable String providerRefundId,
+            @Nullable String operationKey) {
+
+        EarlierRefund parsed() {
+            return new EarlierRefund(
+                    amountMinor, refundedAt == null ? null : time(refundedAt), providerRefundId, operationKey);
+        }
+
+        private static Instant time(String text) {
+            try {
+                return Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");
+            } catch (DateTimeParseException malformed) {
+                throw StrictJson.invalid(
+                        "earlier_refunds: refunded_at must look like 2026-06-14 or 2026-06-14T09:30:00Z, or be left out");
+            }
+        }
+    }
+
+    /**
+     * The body that sets or clears a dispute, and may report one as lost.
+     *
+     * @param disputed Whether you consider the payment disputed from now on. False does not end a dispute that the
+     *     provider reports as open.
+     * @param lostDisputeId The id of a dispute that was lost. Its amount is no longer refundable.
+     * @param lostMinor The amount that this dispute took. Without it, the whole payment is lost.
+     */
+    record DisputeBody(
+            boolean disputed,
+            @Nullable String lostDisputeId,
+            @Nullable Long lostMinor) {}
+
+    /**
+     * Registers a captured payment. The id in the path is your own: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. It is safe to
+     * repeat. A repeat with a higher amount registers a further capture, and one with further earlier refunds adds those. A repeat never
+     * lowers the amount and never removes a refund.
+     */
+    @PutMapping
+    @Operation(operationId = "registerPayment", summary = "Register a captured payment; safe to repeat")
+    @ApiResponse(responseCode = "200", description = "Already registered, and now up to date")
+    @ApiResponse(responseCode = "201", description = "Registered")
+    ResponseEntity<PaymentResponse> register(
+            @RequestAttribute(CALLER) String caller,
+            @RequestBody(required = true) PaymentBody body,
+            @PathVariable String paymentId) {
+        return answer(registrations.register(parsed(caller, paymentId, body)));
+    }
+
+    /**
+     * Replaces a registration that was wrong. The provider, its id and the currency can change until a refund is sent. The amount can
+     * always change, down to what has left the payment. Open refunds keep their amounts, so first cancel any that is wrong too.
+     */
+    @PostMapping("/correction")
+    @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered wrongly")
+    ResponseEntity<PaymentResponse> correct(
+            @RequestAttribute(CALLER) String caller,
+            @RequestBody(required = true) PaymentBody body,
+            @PathVariable String paymentId) {
+        if (body.earlierRefunds() != null) {
+            throw StrictJson.invalid("earlier_refunds: a correction takes none; register them after it");
+        }
+        if (payments.find(new Caller(caller), validId(paymentId)).isEmpty()) {
+            throw notFound(paymentId);
+        }
+        return answer(registrations.correct(parsed(caller, paymentId, body)));
+    }
+
+    private static ResponseEntity<PaymentResponse> answer(RegisterAnswer answer) {
+        return switch (answer) {
+            case RegisterAnswer.Registered r ->
+                Created.at("/v1/payments/" + r.payment().payment().paymentId()).body(PaymentResponse.of(r.payment()));
+            case RegisterAnswer.AlreadyRegistered s -> ResponseEntity.ok(PaymentResponse.of(s.payment()));
+            case RegisterAnswer.Refused r -> throw IntakeProblem.of(r.code(), r.message());
+        };
+    }
+
+    /**
+     * Sets or clears your mark that a payment is disputed, or reports a dispute as lost (see docs/explanation/disputes.md).
+     * A disputed payment cannot be refunded.
+     */
+    @PostMapping("/dispute")
+    @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")
+    PaymentResponse dispute(
+            @RequestAttribute(CALLER) String callerName,
+            @RequestBody(required = true) DisputeBody body,
+            @PathVariable String paymentId) {
+        Caller caller = new Caller(callerName);
+        String id = body.lostDisputeId();
+        Long minor = body.lostMinor();
+        if (minor != null && (id == null || minor < 1 || minor > Money.MAX_MINOR)) {
+            throw StrictJson.invalid("lost_minor must be from 1 to " + Money.MAX_MINOR + ", and needs lost_dispute_id");
+        }
+        if (id != null && !OperationKey.isValid(id)) {
+            throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
+        }
+        return PaymentResponse.of((id == null
+                        ? disputes.setDisputed(caller, validId(paymentId), body.disputed())
+                        : disputes.reportLoss(caller, validId(paymentId), id, minor, body.disputed()))
+                .orElseThrow(() -> notFound(paymentId)));
+    }
+
+    /** Shows a payment with its balance and its newest refunds. */
+    @GetMapping
+    @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
+    PaymentResponse show(@RequestAttribute(CALLER) String callerName, @PathVariable String paymentId) {
+        Caller caller = new Caller(callerName);
+        StoredPayment stored = payments.find(caller, validId(paymentId)).orElseThrow(() -> notFound(paymentId));
+        List<RefundResponse> newest =
+                refunds.page(RefundFilter.ofPayment(caller, paymentId), null, MAX_LISTED).items().stream()
+                        .map(refund -> RefundResponse.of(refund, false))
+                        .toList();
+        List<OutsideMoneyResponse> outside = payments.outsideMoney(caller, paymentId, MAX_LISTED).stream()
+                .map(OutsideMoneyResponse::of)
+                .toList();
+        return PaymentResponse.of(stored, newest, outside);
+    }
+
+    private static ValidPaymentRequest parsed(String caller, String paymentId, PaymentBody body) {
+        return switch (PaymentRequestValidator.parse(body.request(caller, paymentId))) {
+            case PaymentRequestValidator.Parsed fine -> fine.request();
+            case PaymentRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
+        };
+    }
+
+    // The database ignores trailing blanks, so an unvalidated id could match another payment.
+    private static String validId(String paymentId) {
+        if (!OperationKey.isValid(paymentId)) {
+            throw notFound(paymentId);
+        }
+        return paymentId;
+    }
+
+    private static ProblemException notFound(String paymentId) {
+        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no payment " + paymentId);
+    }
+
+    /**
+     * A payment as its caller sees it.
+     *
+     * @param paymentId Your id of the payment.
+     * @param provider The provider's name.
+     * @param providerAccount The provider's account that took it.
+     * @param providerPaymentId The provider's id of it.
+     * @param currency The currency of all its amounts.
+     * @param capturedMinor What was captured.
+     * @param reservedMinor The sum of its open refunds.
+     * @param refundedMinor What its succeeded refunds have paid, as the provider last confirmed it.
+     * @param outsideMinor What left other than by this service's refunds (see docs/explanation/outflows.md).
+     * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
+     * @param refundableMinor What can still be refunded.
+     * @param disputed Whether you have marked it as disputed, or its provider reports an open dispute.
+     * @param refunds Its newest 100 refunds. Only the reply to GET has them.
+     * @param outside The newest 100 entries of the outside amount. Only the reply to GET has them.
+     */
+    record PaymentResponse(
+            String paymentId,
+            String provider,
+            String providerAccount,
+            String providerPaymentId,
+            String currency,
+            long capturedMinor,
+            long reservedMinor,
+            long refundedMinor,
+            long outsideMinor,
+            long excessMinor,
+            long refundableMinor,
+            boolean disputed,
+            @Nullable List<RefundResponse> refunds,
+            @Nullable List<OutsideMoneyResponse> outside) {
+
+        static PaymentResponse of(StoredPayment stored) {
+            return of(stored, null, null);
+        }
+
+        static PaymentResponse of(
+                StoredPayment stored, @Nullable List<RefundResponse> refunds, @Nullable List<OutsideMoneyResponse> outside) {
+            return new PaymentResponse(
+                    stored.payment().paymentId(),
+                    stored.payment().providerRef().provider(),
+                    stored.payment().providerRef().account(),
+                    stored.payment().providerRef().providerPaymentId(),
+                    stored.payment().captured().currency(),
+                    stored.payment().captured().minor(),
+                    stored.reservedMinor(),
+                    stored.refundedMinor(),
+                    stored.outsideMinor(),
+                    stored.excessMinor(),
+                    stored.refundableMinor(),
+                    stored.disputed(),
+                    refunds,
+                    outside);
+        }
+    }
+
+    /**
+     * Money that left the payment other than by this service's refunds.
+     *
+     * @param kind One of {@code refund}, {@code dispute}, {@code transfer} and {@code unexplained}.
+     * @param reference What identifies it, such as the provider's id of the refund or dispute.
+     * @param state One of {@code reported}, {@code confirmed} and {@code reversed}.
+     * @param amountMinor Its amount, once that is known.
+     * @param currency The currency of that amount.
+     * @param countedMinor What it takes from the payment's balance.
+     * @param source How we learned of it, such as {@code event}, {@code lookup}, {@code settlement} or {@code history}.
+     * @param since Since when it counts against the balance.
+     */
+    record OutsideMoneyResponse(
+            String kind,
+            String reference,
+            String state,
+            @Nullable Long amountMinor,
+            @Nullable String currency,
+            long countedMinor,
+            String source,
+            @Nullable Instant since) {
+
+        static OutsideMoneyResponse of(PaymentBooks.OutflowEntry entry) {
+            Outflow outflow = entry.outflow();
+            Money amount = outflow.amount();
+            return new OutsideMoneyResponse(
+                    outflow.kind().word(),
+                    outflow.reference(),
+                    outflow.state().word(),
+                    amount == null ? null : amount.minor(),
+                    amount == null ? null : amount.currency(),
+                    entry.countedMinor(),
+                    outflow.source().word(),
+                    outflow.countedAt());
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.refundfence.app.intake;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.store.query.QueuePositions;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A refund as its caller sees it.
+ *
+ * @param operationKey The key that it was asked for with.
+ * @param caller The caller's name.
+ * @param paymentId Your id of its payment.
+ * @param provider The provider's name.
+ * @param amountMinor The amount that was asked for.
+ * @param movedMinor The amount that was paid. It differs from the requested one if the provider refunded another amount
+ *     and an operator confirmed that.
+ * @param movedCurrency The currency that was paid, if it is not the requested one.
+ * @param currency The currency that was asked for.
+ * @param reason The text of the first request.
+ * @param metadata The labels of the first request. Like the reason, they are absent once they have expired or were
+ *     erased.
+ * @param bulk Whether the first request marked it as one of many.
+ * @param batchId The batch whose line it is.
+ * @param state Where it stands (see docs/reference/state-machine.md).
+ * @param nextAction What an open refund does next: {@code send}, or {@code reconcile} for a look-up.
+ * @param attempt The number of its latest claim by a worker; 0 before the first.
+ * @param pendingReason Why it waits.
+ * @param reviewReason Why it went to review.
+ * @param failureCode Why it failed. With {@code paid_another_way} the customer has the money, so do not ask again.
+ * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and
+ *     the old key would only get the old refusal.
+ * @param providerRefundId The provider's id of the refund.
+ * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
+ * @param firstSentAt When its first send began.
+ * @param nextRunAt When an open refund is due next.
+ * @param queuePosition Its place among your single or your bulk refunds that wait for a send to this provider; 1 is
+ *     next. Counting stops at 10,000. Only the GET of one refund has it.
+ * @param expectedSendAt An estimate of when a queued refund is sent, from its place and the provider's rate limit.
+ *     Other queues or a slow provider make the send later. It is missing while sends are paused.
+ * @param createdAt When it was accepted.
+ * @param updatedAt When it last changed.
+ * @param closedAt When it ended.
+ * @param replayed Whether this request repeated one that was already accepted.
+ * @param workflowId The id that its workflow has in Temporal. A refund that is queued or held may have no workflow yet.
+ */
+record RefundResponse(
+        String operationKey,
+        String caller,
+        String paymentId,
+        String provider,
+        long amountMinor,
+        @Nullable Long movedMinor,
+        @Nullable String movedCurrency,
+        String currency,
+        @Nullable String reason,
+        @Nullable Map<String, String> metadata,
+        boolean bulk,
+        @Nullable Long batchId,
+        String state,
+        @Nullable String nextAction,
+        long attempt,
+        @Nullable String pendingReason,
+        @Nullable String reviewReason,
+        @Nullable String failureCode,
+        String providerKey,
+        @Nullable String providerRefundId,
+        @Nullable String bankReference,
+        @Nullable Instant firstSentAt,
+        @Nullable Instant nextRunAt,
+        @Nullable Long queuePosition,
+        @Nullable Instant expectedSendAt,
+        Instant createdAt,
+        Instant updatedAt,
+        @Nullable Instant closedAt,
+        boolean replayed,
+        String workflowId) {
+
+    /** {@code replayed}: whether the request repeats one that was already accepted. */
+    static RefundResponse of(RefundQueries.RefundWithExtras ordered, boolean replayed) {
+        return of(ordered, replayed, null);
+    }
+
+    /** As above, with the queue position. {@code place} is null unless the refund is queued. */
+    static RefundResponse of(RefundQueries.RefundWithExtras ordered, boolean replayed, QueuePositions.@Nullable QueuePosition place) {
+        RefundDetails.Refund refund = ordered.refund();
+        boolean closed = RefundState.of(refund.state()).isClosed();
+        return new RefundResponse(
+                refund.operationKey(),
+                refund.caller(),
+                refund.paymentId(),
+                refund.provider(),
+                refund.amountMinor(),
+                refund.movedMinor(),
+                refund.movedCurrency(),
+                refund.currency(),
+                ordered.extras().reason(),
+                labels(ordered.extras()),
+                ordered.extras().bulk(),
+                refund.batchId(),
+                refund.state(),
+                closed ? null : refund.nextAction(),
+                refund.attempt(),
+                refund.pendingReason(),
+                refund.reviewReason(),
+                refund.failureCode(),
+                refund.providerKey(),
+                refund.providerRefundId(),
+                refund.bankReference(),
+                refund.firstSentAt(),
+                closed ? null : refund.nextRunAt(),
+                place == null ? null : place.position(),
+                place == null ? null : place.expectedSendAt(),
+                refund.createdAt(),
+                refund.updatedAt(),
+                refund.closedAt(),
+                replayed,
+                WorkflowIds.forRefund(refund.key()));
+    }
+
+    /** Builds the response from the values that were just stored, without reading the row. */
+    static RefundResponse accepted(ValidRefundRequest request, AcceptAnswer.Accepted accepted) {
+        RefundKey key = request.key();
+        RefundStatus refund = accepted.refund();
+        return new RefundResponse(
+                key.operationKey().value(),
+                key.caller().value(),
+                refund.paymentId(),
+                refund.provider(),
+                refund.amount().minor(),
+                null,
+                null,
+                refund.amount().currency(),
+                request.extras().reason(),
+                labels(request.extras()),
+                request.extras().bulk(),
+                null,
+                refund.state().word(),
+                refund.nextAction().word(),
+                0,
+                refund.reason(),
+                null,
+                null,
+                accepted.providerKey(),
+                null,
+                null,
+                null,
+                refund.dueIn() == null ? null : accepted.at(),
+                null,
+                null,
+                accepted.at(),
+                accepted.at(),
+                null,
+                false,
+                WorkflowIds.forRefund(key));
+    }
+
+    private static @Nullable Map<String, String> labels(ValidRefundRequest.Extras extras) {
+        return extras.metadata().isEmpty() ? null : extras.metadata();
+    }
+}

@@ -1,0 +1,364 @@
+package dev.refundfence.app.intake;
+
+import static dev.refundfence.http.SignedPaths.CALLER;
+import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
+
+import dev.refundfence.activity.RefundRequests;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Caller;
+import dev.refundfence.http.Created;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestNonce;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.SignedPaths;
+import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.sql.SeenNonces;
+import dev.refundfence.store.database.PageCursor;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.query.QueuePositions;
+import dev.refundfence.store.query.RefundDetails;
+import dev.refundfence.store.query.RefundFilter;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.WebDataBinder;
+import org.springframework.web.bind.annotation.BindParam;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.InitBinder;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The refund API. Requests are idempotent, and a caller sees only its own refunds. A response never waits for Temporal or for a send; the
+ * dispatcher starts or wakes the workflow.
+ */
+@RestController
+@RequestMapping("/v1/refunds")
+class RefundsController {
+
+    private final RefundRequests requests;
+    private final Cancellations cancellations;
+    private final RefundQueries refunds;
+    private final RefundSearch search;
+    private final QueuePositions places;
+
+    RefundsController(
+            RefundRequests requests,
+            Cancellations cancellations,
+            RefundQueries refunds,
+            RefundSearch search,
+            QueuePositions places) {
+        this.requests = requests;
+        this.cancellations = cancellations;
+        this.refunds = refunds;
+        this.search = search;
+        this.places = places;
+    }
+
+    /**
+     * The body of a refund request. The operation key is in the {@code Idempotency-Key} header.
+     *
+     * @param paymentId Your id of the payment. With {@code payment} it may be left out, and the provider's id then takes its place.
+     * @param payment The payment, which is registered first unless it is already. Leave it out for a registered payment.
+     * @param amountMinor The amount to refund.
+     * @param currency The payment's currency.
+     * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeat is not compared with it; the first request's is kept.
+     * @param metadata Your own labels, each with a text as its value. The first request's are kept.
+     * @param bulk Set it if this refund is one of many that can wait. When the provider's rate limit is used up, single refunds overtake bulk refunds. The default is false, and the first request's value is kept.
+     */
+    @Schema(example = """
+            {"payment_id":"pay-1001","amount_minor":1500,"currency":"TWD"}""")
+    record RefundBody(
+            @Nullable String paymentId,
+            PaymentsController.@Nullable PaymentBody payment,
+            long amountMinor,
+            String currency,
+            @Nullable String reason,
+            @Nullable Map<String, String> metadata,
+            @Nullable Boolean bulk) {}
+
+    /**
+     * Asks for a refund. It is safe to repeat with the same key: the reply is then the stored refund, with
+     * {@code replayed} set.
+     */
+    @PostMapping
+    @Operation(operationId = "requestRefund", summary = "Request a refund; safe to repeat with the same key")
+    @ApiResponse(responseCode = "200", description = "Already accepted")
+    @ApiResponse(responseCode = "201", description = "Accepted")
+    ResponseEntity<RefundResponse> requestRefund(
+            @RequestAttribute(CALLER) String caller,
+            @RequestAttribute(name = SignedPaths.NONCE, required = false) @Nullable RequestNonce nonce,
+            @RequestHeader(IDEMPOTENCY_KEY) String key,
+            @RequestBody(required = true) RefundBody body) {
+        PaymentsController.PaymentBody payment = body.payment();
+        String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
+        if (paymentId == null || (body.paymentId() == null && !OperationKey.isValid(paymentId))) {
+            throw StrictJson.invalid("payment_id is missing: give your id of the payment, " + OperationKey.RULE);
+        }
+        var request = new RefundRequest(
+                caller,
+                key,
+                paymentId,
+                body.amountMinor(),
+                body.currency(),
+                body.reason(),
+                body.metadata(),
+                Boolean.TRUE.equals(body.bulk()),
+                payment == null ? null : payment.request(caller, paymentId),
+                null,
+                null);
+        RefundResponse answer = accept(request, nonce);
+        return answer.replayed()
+                ? ResponseEntity.ok(answer)
+                : Created.at("/v1/refunds/" + key).body(answer);
+    }
+
+    /**
+     * Stores the refund, or returns the one already stored under its key. To save a commit, it first tries to store the
+     * signature's nonce in the refund's transaction. If that fails, the nonce is stored on its own.
+     */
+    private RefundResponse accept(RefundRequest refundRequest, @Nullable RequestNonce nonce) {
+        var parsed = RefundRequestValidator.parse(refundRequest);
+        AcceptAnswer.Accepted withNonce =
+                nonce != null && refundRequest.payment() == null && parsed instanceof RefundRequestValidator.Parsed fine
+                        ? requests.intake()
+                                .tryToAccept(
+                                        fine.request(),
+                                        sql -> SeenNonces.insert(sql, nonce.caller(), nonce.path(), nonce.value()))
+                        : null;
+        if (nonce != null && withNonce == null) {
+            nonce.recordOrRefuse();
+        }
+        ValidRefundRequest request = switch (parsed) {
+            case RefundRequestValidator.Parsed fine -> fine.request();
+            case RefundRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
+        };
+        return switch (withNonce == null ? requests.accept(request, null) : withNonce) {
+            case AcceptAnswer.Accepted accepted -> RefundResponse.accepted(request, accepted);
+            case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
+            case AcceptAnswer.Refused refused -> throw IntakeProblem.of(refused.code(), refused.message());
+            case AcceptAnswer.Conflict conflict ->
+                throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+        };
+    }
+
+    /** Shows a refund, and the place of one that is queued. */
+    @GetMapping("/{operationKey}")
+    @Operation(operationId = "getRefund", summary = "Get a refund")
+    RefundResponse show(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
+        RefundKey key = key(caller, operationKey);
+        RefundQueries.RefundWithExtras found = orNotFound(refunds.find(key), operationKey);
+        return RefundResponse.of(found, false, places.find(found.refund()));
+    }
+
+    /** Shows a refund's changes of state, its calls to the provider, and the evidence. */
+    @GetMapping("/{operationKey}/history")
+    @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
+    HistoryResponse history(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
+        RefundDetails details = refunds.details(key(caller, operationKey));
+        return HistoryResponse.of(orNotFound(details, operationKey));
+    }
+
+    /**
+     * Binds by constructor only. Otherwise Spring treats {@code state[0]} as a property path and fails before the query
+     * is validated.
+     */
+    @InitBinder
+    void bindQuery(WebDataBinder binder) {
+        binder.setDeclarativeBinding(true);
+    }
+
+    /** Lists refunds, the newest first. */
+    @GetMapping
+    @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
+    RefundPage list(@RequestAttribute(CALLER) String caller, @ParameterObject ListParameters query) {
+        RefundSearch.Page found = search.page(query.filter(caller), query.after(), query.size());
+        return new RefundPage(
+                found.items().stream()
+                        .map(refund -> RefundResponse.of(refund, false))
+                        .toList(),
+                found.next() == null ? null : found.next().text());
+    }
+
+    /**
+     * Cancels a refund for which no send was ever begun, not even an unsuccessful one, and none can have been lost in a
+     * failover. Only operators can end a refund in review.
+     */
+    @PostMapping("/{operationKey}/cancel")
+    @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")
+    RefundResponse cancel(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
+        RefundKey key = key(caller, operationKey);
+        return switch (cancellations.cancel(key)) {
+            case CancelAnswer.Cancelled cancelled -> answer(key, false);
+            case CancelAnswer.AlreadyBegun begun ->
+                throw new ProblemException(
+                        IntakeProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");
+            case CancelAnswer.Closed closed ->
+                throw new ProblemException(
+                        IntakeProblem.ALREADY_CLOSED,
+                        "it is " + closed.status().state().word() + ", and stays so");
+            case CancelAnswer.InProgress busy ->
+                throw new ProblemException(
+                        IntakeProblem.IN_PROGRESS,
+                        "a worker is processing it, or it is in review, where only operators can end it; try again after Retry-After",
+                        busy.retryAfter());
+            case CancelAnswer.SignatureInvalid never ->
+                throw new IllegalStateException("the store checks no signatures");
+            case CancelAnswer.NotFound unknown -> throw notFound(operationKey);
+        };
+    }
+
+    private RefundResponse answer(RefundKey key, boolean replayed) {
+        RefundQueries.RefundWithExtras refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        return RefundResponse.of(refund, replayed);
+    }
+
+    private static RefundKey key(String caller, String operationKey) {
+        if (!OperationKey.isValid(operationKey)) {
+            throw notFound(operationKey);
+        }
+        return new RefundKey(new Caller(caller), new OperationKey(operationKey));
+    }
+
+    private static <T> T orNotFound(@Nullable T refund, String operationKey) {
+        if (refund == null) {
+            throw notFound(operationKey);
+        }
+        return refund;
+    }
+
+    private static ProblemException notFound(String operationKey) {
+        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no refund " + operationKey);
+    }
+
+    /**
+     * A page of refunds.
+     *
+     * @param items The refunds, the newest first.
+     * @param nextCursor The {@code cursor} of the next page. The last page has none. With the filter {@code provider},
+     *     a page may be short or empty and still have one.
+     */
+    record RefundPage(List<RefundResponse> items, @Nullable String nextCursor) {}
+
+    /**
+     * The raw query parameters of the refund list.
+     *
+     * @param state Only refunds in this state.
+     * @param paymentId Only refunds of this payment.
+     * @param provider Only refunds at this provider.
+     * @param providerRefundId Only the refund that has this id at its provider.
+     * @param bankReference Only refunds with this bank reference.
+     * @param batchId Only refunds of this batch.
+     * @param createdFrom Only refunds accepted at or after this time: a day in UTC such as 2026-06-14, or a time such as 2026-06-14T09:30:00Z.
+     * @param createdBefore Only refunds accepted before this time, in the same form.
+     * @param limit The size of the page, from 1 to 500. The default is 100.
+     * @param cursor The {@code next_cursor} of the page before.
+     */
+    record ListParameters(
+            @Nullable String state,
+            @BindParam("payment_id") @Nullable String paymentId,
+            @Nullable String provider,
+            @BindParam("provider_refund_id") @Nullable String providerRefundId,
+            @BindParam("bank_reference") @Nullable String bankReference,
+            @BindParam("batch_id") @Nullable String batchId,
+            @BindParam("created_from") @Nullable String createdFrom,
+            @BindParam("created_before") @Nullable String createdBefore,
+            @Nullable String limit,
+            @Nullable String cursor) {
+
+        private static final int DEFAULT_PAGE_SIZE = 100;
+        private static final int MAX_PAGE_SIZE = 500;
+
+        /** Validates the parameters, and returns a filter that selects only this caller's refunds. */
+        RefundFilter filter(String caller) {
+            RefundState only = parse(state, RefundState::of, "state must be one of " + states());
+            var ids = new RefundFilter.Ids(
+                    validated(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.RULE),
+                    validated(
+                            providerRefundId,
+                            id -> id.matches("\\p{Graph}{1,255}"),
+                            "provider_refund_id must be 1 to 255 printable characters without blanks"),
+                    validated(
+                            bankReference,
+                            reference -> reference.matches("\\p{Print}{1,255}"),
+                            "bank_reference must be 1 to 255 printable characters"),
+                    parse(batchId, Long::valueOf, "batch_id must be the id of a batch"));
+            String at = validated(provider, OperationKey::isValid, "provider must be a provider's name");
+            Instant from = time(createdFrom, "created_from");
+            Instant before = time(createdBefore, "created_before");
+            return new RefundFilter(
+                    null, only == null ? Set.of() : Set.of(only), at, caller, null, false, from, before, ids);
+        }
+
+        private static @Nullable Instant time(@Nullable String text, String name) {
+            String errorMessage = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
+            // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
+            String checked = validated(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
+            return parse(checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);
+        }
+
+        /** The parsed cursor; null for the first page. */
+        @Nullable
+        PageCursor after() {
+            return parse(cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
+        }
+
+        int size() {
+            String wrong = "limit must be from 1 to " + MAX_PAGE_SIZE;
+            Integer given = parse(limit, Integer::parseInt, wrong);
+            if (given == null) {
+                return DEFAULT_PAGE_SIZE;
+            }
+            if (given < 1 || given > MAX_PAGE_SIZE) {
+                throw new ProblemException(RequestProblem.PARAMETER_INVALID, wrong);
+            }
+            return given;
+        }
+
+        private static @Nullable String validated(@Nullable String text, Predicate<String> isValid, String errorMessage) {
+            if (text != null && !isValid.test(text)) {
+                throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
+            }
+            return text;
+        }
+
+        private static String states() {
+            return Arrays.stream(RefundState.values()).map(RefundState::word).collect(Collectors.joining(", "));
+        }
+
+        private static <T> @Nullable T parse(@Nullable String text, Function<String, T> reading, String errorMessage) {
+            try {
+                return text == null ? null : reading.apply(text);
+            } catch (IllegalArgumentException | DateTimeParseException unreadable) {
+                throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
+            }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.refundfence.app.intake;
+
+import dev.refundfence.activity.CallerSteps;
+import dev.refundfence.activity.RequestVerifier;
+import dev.refundfence.activity.PaymentActivityImpl;
+import dev.refundfence.activity.RefundServiceImpl;
+import dev.refundfence.activity.StatusActivityImpl;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.store.query.RefundQueries;
+import java.util.Map;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Wires the services for callers that use Temporal or Nexus. They get the same JSON of a refund as over HTTP. */
+@Configuration(proxyBeanMethods = false)
+class TemporalCallersConfiguration {
+
+    @Bean
+    StatusActivityImpl statusActivity(RequestVerifier verifier, RefundQueries refunds, JsonMapper json) {
+        return new StatusActivityImpl(verifier, (key, withText) -> {
+            RefundQueries.RefundWithExtras found = refunds.find(key);
+            if (found == null) {
+                return "";
+            }
+            var shown = withText
+                    ? found
+                    : new RefundQueries.RefundWithExtras(
+                            found.refund(),
+                            new ValidRefundRequest.Extras(
+                                    null, Map.of(), found.extras().bulk()));
+            return json.writeValueAsString(RefundResponse.of(shown, false));
+        });
+    }
+
+    @Bean
+    RefundServiceImpl refundService(CallerSteps callerSteps, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+        return new RefundServiceImpl(callerSteps, payments, statuses);
+    }
+}

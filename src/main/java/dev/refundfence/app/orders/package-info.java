@@ -1,5 +1,0 @@
-/** The callers' HTTP API, which registers payments, and requests, shows and cancels refunds. */
-@NullMarked
-package dev.refundfence.app.orders;
-
-import org.jspecify.annotations.NullMarked;

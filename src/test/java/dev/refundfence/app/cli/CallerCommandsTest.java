@@ -1,0 +1,47 @@
+package dev.refundfence.app.cli;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.services.LoginFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CallerCommandsTest {
+
+    @TempDir
+    Path home;
+
+    @Test
+    void unreachable_application_is_a_missing_service_with_the_fix() throws IOException {
+        Path stack = Files.createDirectories(home.resolve(".cache/stack"));
+        Files.writeString(LoginFile.path(stack), "caller.shop=a secret for tests, longer than 32 bytes");
+        var fixture = new CommandFixture(home, Map.of("application", "http://127.0.0.1:1"));
+
+        try (fixture) {
+            assertThat(refunds("cancel", "r-1"))
+                    .contains("nobody answers at", "./refunds up")
+                    .endsWith("exit 3");
+        }
+    }
+
+    @Test
+    void environment_says_which_order_service_asks_and_what_is_missing_is_named() {
+        CallerLogin login = CallerLogin.find(
+                Map.of("REFUNDS_URL", "https://refunds/", "REFUNDS_CALLER", "web-shop", "REFUNDS_SECRET", "secret"),
+                home);
+
+        assertThat(login.toString()).isEqualTo("web-shop at https://refunds");
+        assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_CALLER", "web-shop"), home))
+                .hasMessageContaining("Set REFUNDS_SECRET to what it signs with, or start a stack");
+        assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_SECRET", "secret"), home))
+                .hasMessageContaining("Set REFUNDS_CALLER to its name, or start a stack");
+        assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_URL", "refunds:8080"), home))
+                .hasMessageContaining("REFUNDS_URL must be like http://127.0.0.1:8080");
+    }
+}

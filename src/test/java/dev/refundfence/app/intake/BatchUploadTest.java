@@ -1,0 +1,89 @@
+package dev.refundfence.app.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient.Response;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Only a whole file that its caller has signed becomes a batch, and only that caller finds it. */
+@Tag("service")
+class BatchUploadTest {
+    private final IntakeFixture fixture = IntakeFixture.shared();
+    private final IntakeClient shop = fixture.as(IntakeFixture.SHOP);
+    private final String name = UUID.randomUUID().toString();
+    private final String file = "operation_key,payment_id,amount,currency\n" + name + ",p,5,EUR\n";
+
+    @Test
+    void file_above_the_limit_of_other_bodies_is_one_batch_however_often_it_is_uploaded() {
+        String large = file + ("k".repeat(128) + ",p,5,EUR\n").repeat(600);
+
+        Response first = IntakeClient.send(upload(large));
+        Response again = IntakeClient.send(upload(large));
+
+        assertThat(first.brief() + ", " + again.brief()).isEqualTo("201 checking, 200 checking");
+        assertThat(again.text("id") + " " + again.text("lines")).isEqualTo(first.text("id") + " 601");
+        assertThat(first.location()).isEqualTo("/v1/batches/" + first.text("id"));
+        assertThat(stored()).isEqualTo(1);
+    }
+
+    @Test
+    void body_that_was_not_signed_is_not_stored() {
+        Response changed = IntakeClient.send(upload(file).POST(BodyPublishers.ofString(file.replace(",5,", ",500,"))));
+        Response added = IntakeClient.send(upload("").POST(BodyPublishers.ofString(file)));
+
+        assertThat(List.of(changed.brief(), added.brief())).containsOnly("401 signature_invalid");
+        assertThat(stored()).isZero();
+    }
+
+    @Test
+    void copy_of_a_signed_upload_is_refused() {
+        HttpRequest.Builder request = upload(file);
+        IntakeClient.send(request);
+
+        assertThat(IntakeClient.send(request).brief()).isEqualTo("401 replayed_request");
+    }
+
+    @Test
+    void damaged_file_stores_nothing_and_names_its_line() {
+        Response cutOff = IntakeClient.send(upload(file + "k,p,5,EUR\n".repeat(600) + "l,p"));
+
+        assertThat(cutOff.brief()).isEqualTo("422 line_damaged");
+        assertThat(cutOff.text("detail")).contains("line 603");
+        assertThat(IntakeClient.send(upload("")).brief()).isEqualTo("422 file_unreadable");
+        assertThat(shop.post("/v1/batches?name=" + name, null, file).brief()).isEqualTo("415 media_type_unsupported");
+        assertThat(stored()).isZero();
+    }
+
+    @Test
+    void another_caller_neither_sees_nor_changes_it() {
+        String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
+        IntakeClient other = fixture.as(IntakeFixture.OTHER);
+
+        assertThat(List.of(
+                        other.get(path),
+                        other.get(path + "/lines"),
+                        other.get(path + "/result"),
+                        other.post(path + "/start", null, "{\"digest\":\"x\"}"),
+                        other.post(path + "/pause", null, ""),
+                        other.post(path + "/resume", null, ""),
+                        other.post(path + "/cancel", null, "")))
+                .extracting(Response::brief)
+                .containsOnly("404 not_found");
+        assertThat(other.get("/v1/batches").raw().body()).doesNotContain(name);
+        assertThat(shop.get("/v1/batches").raw().body()).contains(name);
+        assertThat(shop.get(path + "/result").brief()).isEqualTo("409 wrong_state");
+    }
+
+    private HttpRequest.Builder upload(String body) {
+        return shop.signed("POST", "/v1/batches?name=" + name, null, body).setHeader("Content-Type", "text/csv");
+    }
+
+    private long stored() {
+        return fixture.count("SELECT COUNT(*) FROM batches WHERE name = '" + name + "'");
+    }
+}

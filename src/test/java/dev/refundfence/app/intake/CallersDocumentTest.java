@@ -1,0 +1,144 @@
+package dev.refundfence.app.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.services.Folders;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The document at /v3/api-docs says what the intake does. */
+@Tag("service")
+class CallersDocumentTest {
+
+    private static IntakeFixture fixture;
+    private static JsonNode document;
+
+    @BeforeAll
+    static void open() {
+        fixture = IntakeFixture.shared();
+        document = fixture.as(IntakeFixture.SHOP).get("/v3/api-docs").body();
+    }
+
+    @Test
+    void every_call_is_in_the_document_with_its_refusals_and_no_other() {
+        List<String> documented = document.path("paths").properties().stream()
+                .flatMap(path -> path.getValue().propertyNames().stream()
+                        .map(method -> method.toUpperCase(Locale.ROOT) + " " + path.getKey()))
+                .toList();
+
+        assertThat(documented).hasSize(18).containsExactlyInAnyOrderElementsOf(served());
+        assertThat(document.path("paths").findValues("responses"))
+                .allSatisfy(responses -> assertThat(responses.propertyNames()).contains("200", "4XX", "5XX"));
+    }
+
+    @Test
+    void the_committed_document_is_the_one_that_is_served() throws IOException {
+        Path home = Folders.home();
+        String served = fixture.as(IntakeFixture.SHOP).get("/v3/api-docs").raw().body() + "\n";
+        Files.writeString(home.resolve("src/target/openapi.json"), served);
+
+        assertThat(home.resolve("docs/reference/openapi.json"))
+                .as("if you changed the API: cp src/target/openapi.json docs/reference")
+                .hasContent(served);
+    }
+
+    @Test
+    void an_event_has_only_documented_fields_and_all_that_are_required() {
+        IntakeClient shop = fixture.as(IntakeFixture.SHOP);
+        shop.pay("pay-told", 100);
+        shop.refund("refund-told", "pay-told", 100);
+        JsonNode data = JsonMapper.shared()
+                .readTree(fixture.sql
+                        .sql("SELECT payload FROM outbox_events WHERE payload LIKE '%refund-told%'")
+                        .query(String.class)
+                        .single());
+        JsonNode schema = document.at("/components/schemas/RefundEventData");
+
+        assertThat(data.propertyNames())
+                .isSubsetOf(schema.path("properties").propertyNames())
+                .containsAll(schema.path("required")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .toList());
+    }
+
+    @Test
+    void every_call_refuses_an_unknown_query_parameter_by_name() {
+        assertThat(served()).allSatisfy(call -> {
+            String[] parts = call.replaceAll("[{}]", "").split(" ");
+            Response response = IntakeClient.send(fixture.as(IntakeFixture.SHOP)
+                    .signed(parts[0], parts[1] + "?dry_run", null, parts[0].equals("GET") ? "" : "{}")
+                    .setHeader("Content-Type", call.equals("POST /v1/batches") ? "text/csv" : "application/json"));
+
+            assertThat(response.brief()).isEqualTo("400 parameter_invalid");
+            assertThat(response.text("detail")).contains("'dry_run' is not known");
+        });
+    }
+
+    @Test
+    void a_browsers_preflight_request_is_allowed_nothing() throws Exception {
+        HttpRequest preflight = HttpRequest.newBuilder(
+                        URI.create(fixture.as(IntakeFixture.SHOP).url() + "/v1/refunds"))
+                .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
+                .headers("Origin", "http://elsewhere", "Access-Control-Request-Method", "GET")
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpResponse<Void> response = client.send(preflight, HttpResponse.BodyHandlers.discarding());
+            assertThat(response.statusCode()).isLessThan(500);
+            assertThat(response.headers().firstValue("Access-Control-Allow-Origin"))
+                    .isEmpty();
+        }
+    }
+
+    private static List<String> served() {
+        return fixture
+                .bean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class)
+                .getHandlerMethods()
+                .keySet()
+                .stream()
+                .flatMap(mapping -> mapping.getPatternValues().stream()
+                        .flatMap(path -> mapping.getMethodsCondition().getMethods().stream()
+                                .map(method -> method + " " + path)))
+                .filter(call -> call.contains(" /v1/"))
+                .toList();
+    }
+
+    @Test
+    void query_of_the_list_is_described_as_it_is_sent() {
+        assertThat(document.at("/paths/~1v1~1refunds/get/parameters").findValuesAsString("name"))
+                .contains("state", "payment_id", "provider", "limit", "cursor");
+    }
+
+    @Test
+    void examples_are_taken_and_answered_as_documented() {
+        IntakeClient shop = fixture.as(IntakeFixture.SHOP);
+        Response payment = shop.put("/v1/payments/pay-1001", example("PaymentBody"));
+        Response refund = shop.post("/v1/refunds", "refund-7731", example("RefundBody"));
+
+        assertThat(document.at("/paths/~1v1~1refunds/post").findValuesAsString("$ref"))
+                .contains("#/components/schemas/RefundBody", "#/components/schemas/RefundResponse");
+        assertThat(payment.status()).isEqualTo(201);
+        assertThat(refund.status()).isEqualTo(201);
+        assertThat(refund.body().propertyNames())
+                .isSubsetOf(document.at("/components/schemas/RefundResponse/properties")
+                        .propertyNames());
+    }
+
+    private static String example(String schema) {
+        return document.at("/components/schemas/" + schema + "/example").toString();
+    }
+}

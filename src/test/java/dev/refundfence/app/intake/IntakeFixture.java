@@ -1,0 +1,215 @@
+package dev.refundfence.app.intake;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.activity.Providers;
+import dev.refundfence.activity.RefundRequests;
+import dev.refundfence.activity.Registrations;
+import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.app.batch.BatchFileService;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.startup.DatabaseProblems;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.ledger.LedgerContract;
+import dev.refundfence.provider.ledger.LedgerProvider;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.sql.SeenNonces;
+import dev.refundfence.store.StoreFixture;
+import dev.refundfence.store.batch.BatchReports;
+import dev.refundfence.store.batch.BatchUploads;
+import dev.refundfence.store.batch.Batches;
+import dev.refundfence.store.database.DatabaseLogin;
+import dev.refundfence.store.database.Databases;
+import dev.refundfence.store.database.MetricEvent;
+import dev.refundfence.store.database.Schema;
+import dev.refundfence.store.database.Transactions;
+import dev.refundfence.store.inbox.DisputeInbox;
+import dev.refundfence.store.intake.Cancellations;
+import dev.refundfence.store.intake.DailyLimits;
+import dev.refundfence.store.intake.RefundIntake;
+import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.query.QueuePositions;
+import dev.refundfence.store.query.RefundQueries;
+import dev.refundfence.store.query.RefundSearch;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** The intake alone, over a real database and real HTTP, with the defaults of the application and without Temporal. */
+final class IntakeFixture implements AutoCloseable {
+
+    static final String SHOP = "web-shop";
+    static final String OTHER = "other-shop";
+    static final String SLOW = "slow-shop";
+
+    private static final List<String> CALLERS = List.of(SHOP, OTHER, SLOW);
+
+    private static IntakeFixture shared;
+
+    /** Every answer that was counted. */
+    final Queue<AcceptAnswer> counted = new ConcurrentLinkedQueue<>();
+
+    private final DelegatingDataSource database = new DelegatingDataSource();
+    private volatile boolean losesDatabase;
+
+    final JdbcClient sql;
+    final HikariDataSource pool;
+    private final ConfigurableApplicationContext context;
+
+    // Not a @Configuration, or the real application's component scan would pick it up.
+    @EnableAutoConfiguration(
+            excludeName = {
+                "io.temporal.spring.boot.autoconfigure.ServiceStubsAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.RootNamespaceAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration",
+                // Spring Security's default would lock every endpoint. In the application, the operator API's rules
+                // replace it.
+                "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration",
+                "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration"
+            })
+    @EnableConfigurationProperties(RefundsProperties.class)
+    @Import({
+        IntakeConfiguration.class,
+        CallersDocument.class,
+        PaymentsController.class,
+        RefundsController.class,
+        BatchesController.class,
+        BatchApi.class,
+        BatchFileService.class,
+        DatabaseProblems.class
+    })
+    static class TestApplication {}
+
+    IntakeFixture(DatabaseServer server) {
+        SchemaAccess access = server.freshSchema();
+        Schema.migrate(
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
+                access.user(),
+                List.of("%"));
+        pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 16);
+        database.setTargetDataSource(pool);
+        sql = JdbcClient.create(
+                new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
+        context = new SpringApplicationBuilder(TestApplication.class)
+                .initializers(empty ->
+                        registerBeans((GenericApplicationContext) empty, new Transactions(database, this::hear)))
+                .run(settings());
+    }
+
+    private void registerBeans(GenericApplicationContext beans, Transactions transactions) {
+        RefundQueries refunds = new RefundQueries(transactions);
+        Payments payments = new Payments(transactions);
+        put(beans, RefundQueries.class, () -> refunds);
+        put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
+        put(beans, QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
+        put(beans, Payments.class, () -> payments);
+        var registrations = new Registrations(transactions, new Providers(Map.of("ledger", ledger())));
+        put(beans, Registrations.class, () -> registrations);
+        RefundIntake intake = StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT);
+        put(beans, RefundRequests.class, () -> new RefundRequests(intake, payments, registrations));
+        put(beans, Cancellations.class, () -> new Cancellations(transactions));
+        put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
+        put(beans, DisputeInbox.class, () -> new DisputeInbox(transactions));
+        put(beans, BatchUploads.class, () -> new BatchUploads(transactions));
+        put(beans, BatchReports.class, () -> new BatchReports(transactions, new DailyLimits(Map.of())));
+        put(beans, Batches.class, () -> new Batches(transactions, StoreFixture.staff(Map.of(), Map.of())));
+        put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
+    }
+
+    private void hear(MetricEvent news) {
+        if (news instanceof MetricEvent.RefundRequested asked) {
+            counted.add(asked.answer());
+            if (losesDatabase) {
+                database.setTargetDataSource(new DriverManagerDataSource("jdbc:none"));
+            }
+        }
+    }
+
+    /** Makes a request during which the database fails: after acceptance has decided, and before the response. */
+    IntakeClient.Response losingDatabase(Supplier<IntakeClient.Response> request) {
+        losesDatabase = true;
+        try {
+            return request.get();
+        } finally {
+            losesDatabase = false;
+            database.setTargetDataSource(pool);
+        }
+    }
+
+    /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
+    static synchronized IntakeFixture shared() {
+        if (shared == null) {
+            shared = new IntakeFixture(DatabaseServer.shared());
+        }
+        return shared;
+    }
+
+    private static <T> void put(GenericApplicationContext beans, Class<T> type, Supplier<T> bean) {
+        beans.registerBean(type, bean);
+    }
+
+    private static ProviderGateway ledger() {
+        return new LedgerProvider()
+                .open(new ProviderSettings(
+                        URI.create("http://127.0.0.1:1"),
+                        "default",
+                        LedgerContract.DEFAULT,
+                        List.of(),
+                        Map.of("secret", secretOf("ledger"))));
+    }
+
+    private static String[] settings() {
+        List<String> settings = new java.util.ArrayList<>(List.of(
+                "--server.port=0",
+                "--management.server.port=-1",
+                "--management.endpoint.health.validate-group-membership=false",
+                "--refunds.callers." + SLOW + ".requests-per-second=1"));
+        // The request limit is high, because one caller requests a thousand refunds here. The limit has its own test.
+        settings.add("--refunds.callers." + SHOP + ".requests-per-second=100000");
+        CALLERS.forEach(caller -> settings.add("--refunds.callers." + caller + ".secrets[0]=" + secretOf(caller)));
+        return settings.toArray(String[]::new);
+    }
+
+    IntakeClient as(String caller) {
+        return new IntakeClient(
+                "http://127.0.0.1:"
+                        + ((WebServerApplicationContext) context).getWebServer().getPort(),
+                caller,
+                secretOf(caller));
+    }
+
+    private static String secretOf(String caller) {
+        return (caller + "-").repeat(40).substring(0, 40);
+    }
+
+    <T> T bean(String name, Class<T> type) {
+        return context.getBean(name, type);
+    }
+
+    long count(String query) {
+        return sql.sql(query).query(Long.class).single();
+    }
+
+    @Override
+    public void close() {
+        context.close();
+        pool.close();
+    }
+}

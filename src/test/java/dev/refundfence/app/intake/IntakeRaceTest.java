@@ -1,0 +1,164 @@
+package dev.refundfence.app.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Concurrent requests never refund more than was captured, and none fails on a lock. */
+@Tag("service")
+@Tag("slow")
+class IntakeRaceTest {
+
+    private static final int ROUNDS = 4;
+    private static IntakeFixture fixture;
+    private static IntakeClient shop;
+
+    @BeforeAll
+    static void open() {
+        fixture = IntakeFixture.shared();
+        shop = fixture.as(IntakeFixture.SHOP);
+    }
+
+    @Test
+    void of_two_refunds_that_do_not_fit_together_one_is_accepted_each_time() {
+        IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::twoThatDoNotFit);
+    }
+
+    private static void twoThatDoNotFit(int round) {
+        String pay = "two-" + round;
+        shop.pay(pay, 100);
+
+        assertThat(atOnce(2, n -> () -> shop.refund(pay + "-" + n, pay, 60).brief()))
+                .isEqualTo(Map.of("201 ready", 1L, "422 exceeds_refundable", 1L));
+        assertThat(reserved(pay)).isEqualTo(60);
+    }
+
+    @Test
+    void equal_parts_with_keys_of_their_own_are_as_many_refunds_each_time() {
+        IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::equalParts);
+    }
+
+    private static void equalParts(int round) {
+        String pay = "three-" + round;
+        shop.pay(pay, 100);
+
+        assertThat(atOnce(3, n -> () -> shop.refund(pay + "-" + n, pay, 10).brief()))
+                .isEqualTo(Map.of("201 ready", 3L));
+        assertThat(reserved(pay)).isEqualTo(30);
+    }
+
+    @Test
+    void of_many_identical_requests_one_is_accepted_and_the_others_are_replayed() {
+        shop.pay("one", 100);
+
+        Supplier<IntakeClient.Response> request = () -> shop.refund("one", "one", 60);
+        Map<String, Long> answers =
+                atOnce(50, n -> () -> IntakeClient.despiteOverload(request).brief());
+
+        assertThat(answers).isEqualTo(Map.of("201 ready", 1L, "200 ready", 49L));
+        assertThat(reserved("one")).isEqualTo(60);
+        assertThat(fixture.count("SELECT COUNT(*) FROM refund_jobs WHERE operation_key = 'one'"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void of_refunds_that_many_ask_for_and_take_back_none_is_lost_to_a_deadlock() {
+        IntStream.range(0, ROUNDS).forEach(IntakeRaceTest::askAndCancel);
+    }
+
+    private static void askAndCancel(int round) {
+        String pay = "back-" + round;
+        shop.pay(pay, 100);
+
+        Map<String, Long> answers = atOnce(40, n -> () -> {
+            String key = pay + "-" + n % 5;
+            return n / 5 % 2 == 0
+                    ? shop.refund(key, pay, 40).brief()
+                    : shop.post("/v1/refunds/" + key + "/cancel", null, "").brief();
+        });
+
+        assertThat(answers).doesNotContainKey("503 database_unavailable");
+        assertThat(reserved(pay))
+                .isEqualTo(40
+                        * fixture.count("SELECT COUNT(*) FROM refund_jobs WHERE state = 'ready' AND payment_id = '"
+                                + pay + "'"));
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("files")
+    void races_end_the_same_in_many_more_rounds() {
+        for (int round = ROUNDS; round < Integer.getInteger("intake.rounds", 100); round++) {
+            twoThatDoNotFit(round);
+            equalParts(round);
+            askAndCancel(round);
+        }
+    }
+
+    @Test
+    void caller_who_gets_no_connection_is_told_so_and_may_ask_again() throws SQLException {
+        shop.pay("full", 100);
+        List<Connection> held = new ArrayList<>();
+        try {
+            while (held.size() < fixture.pool.getMaximumPoolSize()) {
+                held.add(fixture.pool.getConnection());
+            }
+            var response = shop.refund("full", "full", 60);
+            assertThat(response.brief()).isEqualTo("503 database_unavailable");
+            assertThat(response.text("detail")).startsWith("all database connections are in use");
+        } finally {
+            for (Connection connection : held) {
+                connection.close();
+            }
+        }
+        assertThat(shop.refund("full", "full", 60).brief()).isEqualTo("201 ready");
+    }
+
+    private static long reserved(String payment) {
+        return fixture.sql
+                .sql("SELECT reserved_minor FROM payments WHERE payment_id = ?")
+                .param(payment)
+                .query(Long.class)
+                .single();
+    }
+
+    /** Sends the requests concurrently and counts each kind of response. */
+    private static Map<String, Long> atOnce(int callers, Function<Integer, Supplier<String>> call) {
+        CyclicBarrier together = new CyclicBarrier(callers);
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<String>> answers = IntStream.range(0, callers)
+                    .mapToObj(n -> threads.submit(() -> {
+                        together.await();
+                        return call.apply(n).get();
+                    }))
+                    .toList();
+            return answers.stream()
+                    .map(IntakeRaceTest::answer)
+                    .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        }
+    }
+
+    private static String answer(Future<String> call) {
+        try {
+            return call.get();
+        } catch (InterruptedException | ExecutionException broken) {
+            throw new IllegalStateException(broken);
+        }
+    }
+}

@@ -1,0 +1,432 @@
+package dev.refundfence.app.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.refund.AcceptAnswer;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The intake's HTTP responses to a caller. */
+@Tag("service")
+class IntakeTest {
+
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static IntakeFixture fixture;
+    private static IntakeClient shop;
+
+    private final String name = "n" + NUMBER.incrementAndGet();
+    private final String pay = "pay-" + name;
+
+    @BeforeAll
+    static void open() {
+        fixture = IntakeFixture.shared();
+        shop = fixture.as(IntakeFixture.SHOP);
+    }
+
+    @Test
+    void refund_is_accepted_once_and_answered_for_ever() {
+        shop.pay(pay, 4500);
+
+        Response first = shop.refund(name, pay, 1500);
+        Response again = shop.refund(name, pay, 1500);
+
+        assertThat(first.brief()).isEqualTo("201 ready");
+        assertThat(first.body().path("replayed").asBoolean()).isFalse();
+        assertThat(first.text("workflow_id")).isEqualTo("refund/web-shop/" + name);
+        assertThat(again.brief()).isEqualTo("200 ready");
+        assertThat(again.body().path("replayed").asBoolean()).isTrue();
+        assertThat(shop.get("/v1/payments/" + pay)
+                        .body()
+                        .path("refundable_minor")
+                        .asLong())
+                .isEqualTo(3000);
+    }
+
+    @Test
+    void answer_to_a_new_refund_is_what_a_get_shows_without_its_place_in_the_queue() {
+        shop.pay(pay, 100);
+        Response created = shop.refund(name, pay, 60);
+
+        assertThat(created.status()).isEqualTo(201);
+        ObjectNode shown = (ObjectNode) shop.get("/v1/refunds/" + name).body();
+        assertThat(shown.remove("queue_position").asLong()).isPositive();
+        assertThat(shown.remove("expected_send_at")).isNotNull();
+        assertThat(created.body()).isEqualTo(shown);
+    }
+
+    @Test
+    void fields_outside_the_identity_do_not_make_another_refund() {
+        shop.pay(pay, 100);
+        shop.refund(name, pay, 60);
+
+        String chatty = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"reason\":\"late\","
+                + "\"metadata\":{\"order\":\"7\"}}";
+
+        assertThat(shop.post("/v1/refunds", name, chatty).brief()).isEqualTo("200 ready");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void first_request_decides_whether_a_refund_is_bulk(boolean bulk) {
+        shop.pay(pay, 100);
+        String body = "{\"payment_id\":\"" + pay + "\",\"amount_minor\":60,\"currency\":\"TWD\",\"bulk\":%s}";
+
+        Response first = shop.post("/v1/refunds", name, body.formatted(bulk));
+        Response repeat = shop.post("/v1/refunds", name, body.formatted(!bulk));
+
+        assertThat(first.brief()).isEqualTo("201 ready");
+        assertThat(repeat.brief()).isEqualTo("200 ready");
+        assertThat(first.body().required("bulk").asBoolean()).isEqualTo(bulk);
+        assertThat(repeat.body().required("bulk").asBoolean()).isEqualTo(bulk);
+    }
+
+    @Test
+    void key_that_was_used_for_another_refund_is_a_conflict_that_is_counted() {
+        shop.pay(pay, 100);
+        shop.refund(name, pay, 60);
+
+        assertThat(shop.refund(name, pay, 61).brief()).isEqualTo("422 operation_key_conflict");
+        assertThat(shop.refund(name, "pay-nobody-knows", 60).brief()).isEqualTo("422 operation_key_conflict");
+        assertThat(shop.refund(name, pay, -1).brief()).isEqualTo("422 operation_key_conflict");
+        assertThat(fixture.counted).hasAtLeastOneElementOfType(AcceptAnswer.Conflict.class);
+    }
+
+    @Test
+    void refusal_by_circumstance_stays_whatever_is_left_by_then() {
+        shop.pay(pay, 100);
+        shop.refund(name + "-a", pay, 60);
+        assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("422 exceeds_refundable");
+        shop.post("/v1/refunds/" + name + "-a/cancel", null, "");
+
+        assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("422 exceeds_refundable");
+        assertThat(shop.refund(name + "-c", pay, 60).brief()).isEqualTo("201 ready");
+        assertThat(shop.get("/v1/refunds/" + name + "-b").text("failure_code")).isEqualTo("exceeds_refundable");
+    }
+
+    @Test
+    void refusal_of_the_request_itself_is_forgotten() {
+        assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("422 payment_unknown");
+        shop.pay(pay, 100);
+
+        assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("201 ready");
+    }
+
+    @Test
+    void disputed_payment_accepts_nothing_until_the_dispute_is_over() {
+        shop.pay(pay, 100);
+        shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}");
+        assertThat(shop.refund(name + "-a", pay, 60).brief()).isEqualTo("422 payment_disputed");
+
+        Response over = shop.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":false}");
+
+        assertThat(over.body().path("disputed").asBoolean()).isFalse();
+        assertThat(shop.refund(name + "-b", pay, 60).brief()).isEqualTo("201 ready");
+    }
+
+    @Test
+    void payment_is_registered_once_and_can_only_grow() {
+        assertThat(shop.pay(pay, 100).status()).isEqualTo(201);
+        assertThat(shop.pay(pay, 100).status()).isEqualTo(200);
+        assertThat(shop.pay(pay, 101).body().path("captured_minor").asLong()).isEqualTo(101);
+        assertThat(shop.pay(pay, 100).body().path("captured_minor").asLong()).isEqualTo(101);
+        assertThat(shop.put("/v1/payments/" + pay, IntakeClient.paymentBody("another/" + pay, 101))
+                        .brief())
+                .isEqualTo("409 payment_conflict");
+        IntakeClient other = fixture.as(IntakeFixture.OTHER);
+        assertThat(other.pay(pay, 100).brief()).isEqualTo("409 payment_conflict");
+        assertThat(other.put("/v1/payments/" + pay, IntakeClient.paymentBody("its-own/" + pay, 101))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    @Test
+    void payment_stays_registered_when_its_provider_is_not_configured_any_more() {
+        shop.pay(pay, 100);
+        fixture.sql
+                .sql("UPDATE payments SET provider = 'former' WHERE payment_id = ?")
+                .param(pay)
+                .update();
+        String body = IntakeClient.paymentBody("w/" + pay, 100).replace("\"ledger\"", "\"former\"");
+
+        assertThat(shop.put("/v1/payments/" + pay, body).status()).isEqualTo(200);
+        assertThat(shop.put("/v1/payments/" + pay, body.replace("100", "101")).brief())
+                .isEqualTo("422 provider_unknown");
+    }
+
+    /** Each would have its own balance, and together they could refund more than was captured. */
+    @Test
+    void payment_of_the_provider_has_one_id_of_its_caller() {
+        shop.pay(pay, 100);
+        String same = IntakeClient.paymentBody("w/" + pay, 100);
+
+        assertThat(shop.put("/v1/payments/" + pay + "-again", same).brief()).isEqualTo("409 payment_conflict");
+        assertThat(shop.put("/v1/payments/" + pay, same).status()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            value = {
+                "'ledger'|'nobody'|422 provider_unknown",
+                ":100|:0|422 amount_invalid",
+                "'TWD'|'twd'|422 currency_invalid",
+                "'TWD'|7|400 body_invalid",
+                "'w/1'|''|400 body_invalid",
+                "'w/1'|'no-slash'|400 body_invalid",
+                "}|,'provider_account':'my account'}|400 body_invalid",
+                "}|,'provider_account':'acct_seller17/test'}|422 provider_unknown",
+                "}|,'colour':'red'}|400 body_invalid",
+                "'provider':'ledger',||400 body_invalid",
+            })
+    void malformed_payment_is_refused_by_name(String part, String instead, String answer) {
+        String body = IntakeClient.paymentBody("w/1", 100)
+                .replace('"', '\'')
+                .replace(part, instead == null ? "" : instead)
+                .replace('\'', '"');
+
+        assertThat(shop.put("/v1/payments/" + pay, body).brief()).isEqualTo(answer);
+    }
+
+    @Test
+    void caller_sees_its_own_refunds_and_nobody_elses() {
+        shop.pay(pay, 100);
+        shop.refund(name, pay, 60);
+        IntakeClient other = fixture.as(IntakeFixture.OTHER);
+
+        assertThat(other.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
+        assertThat(other.get("/v1/refunds/" + name + "/history").brief()).isEqualTo("404 not_found");
+        assertThat(other.post("/v1/refunds/" + name + "/cancel", null, "").brief())
+                .isEqualTo("404 not_found");
+        assertThat(other.get("/v1/payments/" + pay).brief()).isEqualTo("404 not_found");
+        assertThat(other.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}")
+                        .brief())
+                .isEqualTo("404 not_found");
+        assertThat(other.get("/v1/refunds?payment_id=" + pay).body().path("items"))
+                .isEmpty();
+    }
+
+    @Test
+    void list_goes_on_where_the_page_before_ended() {
+        shop.pay(pay, 100);
+        List.of("a", "b", "c").forEach(end -> shop.refund(name + end, pay, 10));
+
+        Response all = shop.get("/v1/refunds?limit=3&payment_id=" + pay);
+        Response first = shop.get("/v1/refunds?limit=2&state=ready&payment_id=" + pay);
+        Response second = shop.get(
+                "/v1/refunds?limit=2&payment_id=" + pay + "&provider=ledger&cursor=" + first.text("next_cursor"));
+
+        assertThat(first.body().findValuesAsString("operation_key")).containsExactly(name + "c", name + "b");
+        assertThat(second.body().findValuesAsString("operation_key")).containsExactly(name + "a");
+        assertThat(second.body().has("next_cursor")).isFalse();
+        assertThat(all.body().has("next_cursor")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "created_from=2020-06-15, c b",
+        "created_before=2020-06-15, a",
+        "created_from=2020-06-14&created_before=2020-06-16, b a",
+        "created_from=2020-06-15T08:00:01%2B08:00, c"
+    })
+    void list_is_limited_to_a_period_that_includes_its_start_and_not_its_end(String period, String expected) {
+        shop.pay(pay, 100);
+        Map.of("a", "2020-06-14 23:59:59", "b", "2020-06-15", "c", "2020-06-16").forEach((end, time) -> {
+            shop.refund(name + end, pay, 10);
+            fixture.sql
+                    .sql("UPDATE refund_jobs SET created_at = ? WHERE operation_key = ?")
+                    .params(time, name + end)
+                    .update();
+        });
+
+        JsonNode page = shop.get("/v1/refunds?payment_id=" + pay + "&" + period).body();
+
+        assertThat(page.findValuesAsString("operation_key"))
+                .map(key -> key.substring(name.length()))
+                .containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void location_of_a_201_shows_what_was_created() {
+        Response payment = shop.pay(pay, 100);
+        Response refund = shop.refund(name + ":a@b", pay, 10);
+
+        assertThat(shop.get(payment.location()).text("payment_id")).isEqualTo(pay);
+        assertThat(shop.get(refund.location()).text("operation_key")).isEqualTo(name + ":a@b");
+    }
+
+    @Test
+    void refund_is_found_by_the_providers_id_and_only_by_its_owner() {
+        shop.pay(pay, 100);
+        shop.refund(name, pay, 1);
+        shop.refund(name + "b", pay, 1);
+        fixture.sql
+                .sql("UPDATE refund_jobs SET provider_refund_id = 're_1' WHERE operation_key = ?")
+                .param(name)
+                .update();
+        String search = "/v1/refunds?provider_refund_id=re_1";
+
+        assertThat(shop.get(search).body().findValuesAsString("operation_key")).containsExactly(name);
+        assertThat(fixture.as(IntakeFixture.OTHER).get(search).body().path("items"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"limit=0", "limit=501", "limit=x", "cursor=x", "state=open", "payment_id=a%20b"})
+    @CsvSource({"status=failed", "paymentId=a", "state%5B0%5D=ready", "provider_refund_id=a&provider_refund_id=b"})
+    @CsvSource({"created_from=yesterday", "created_from=2026-02-30", "created_before=%2B999999999-01-01"})
+    void parameter_that_cannot_be_is_refused(String query) {
+        assertThat(shop.get("/v1/refunds?" + query).brief()).isEqualTo("400 parameter_invalid");
+    }
+
+    @Test
+    void refund_that_was_never_sent_is_taken_back_as_often_as_asked() {
+        shop.pay(pay, 100);
+        shop.refund(name, pay, 60);
+
+        assertThat(shop.post("/v1/refunds/" + name + "/cancel", null, "").brief())
+                .isEqualTo("200 cancelled");
+        assertThat(shop.post("/v1/refunds/" + name + "/cancel", null, "").brief())
+                .isEqualTo("200 cancelled");
+        assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("200 cancelled");
+        assertThat(shop.get("/v1/refunds/" + name + "/history").body().findValuesAsString("cause"))
+                .containsExactly("accepted", "cancelled");
+    }
+
+    @Test
+    void refund_that_somebody_holds_or_that_was_sent_is_not_taken_back() {
+        shop.pay(pay, 100);
+        shop.refund(name, pay, 60);
+        fixture.sql
+                .sql("UPDATE refund_jobs SET state = 'running', attempt = 1, claim_id = UUID(),"
+                        + " lease_until = UTC_TIMESTAMP(6) + INTERVAL 20 SECOND WHERE operation_key = ?")
+                .param(name)
+                .update();
+        Response held = shop.post("/v1/refunds/" + name + "/cancel", null, "");
+        assertThat(held.brief()).isEqualTo("409 in_progress");
+        assertThat(held.raw().headers().firstValueAsLong("Retry-After").orElse(0))
+                .isPositive();
+
+        fixture.sql
+                .sql("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) WHERE operation_key = ?")
+                .param(name)
+                .update();
+        assertThat(shop.post("/v1/refunds/" + name + "/cancel", null, "").brief())
+                .isEqualTo("409 already_begun");
+    }
+
+    @Test
+    void caller_that_calls_too_often_waits_and_holds_up_nobody_else() {
+        IntakeClient slow = fixture.as(IntakeFixture.SLOW);
+        slow.get("/v1/refunds");
+        slow.get("/v1/refunds");
+
+        Response third = slow.get("/v1/refunds");
+
+        assertThat(third.brief()).isEqualTo("429 rate_limited");
+        assertThat(third.raw().headers().firstValueAsLong("Retry-After")).hasValue(1);
+        assertThat(shop.get("/v1/refunds").status()).isEqualTo(200);
+    }
+
+    @Test
+    void caller_that_calls_too_often_costs_the_others_no_write_of_the_database() {
+        IntakeClient slow = fixture.as(IntakeFixture.SLOW);
+        long before = fixture.count("SELECT COUNT(*) FROM request_nonces WHERE caller = 'slow-shop'");
+
+        long refused = IntStream.range(0, 50)
+                .filter(i -> slow.refund(name, pay, 1).status() == 429)
+                .count();
+
+        assertThat(refused).isPositive();
+        assertThat(fixture.count("SELECT COUNT(*) FROM request_nonces WHERE caller = 'slow-shop'") - before)
+                .isEqualTo(50 - refused);
+    }
+
+    @Test
+    void payment_is_found_by_its_own_name_and_not_by_one_that_looks_like_it() {
+        shop.pay(pay, 100);
+
+        assertThat(shop.get("/v1/payments/" + pay + "%20").brief()).isEqualTo("404 not_found");
+    }
+
+    @Test
+    void refund_stored_before_a_database_failure_is_not_reported_as_missing() {
+        shop.pay(pay, 100);
+
+        Response first = fixture.losingDatabase(() -> shop.refund(name, pay, 60));
+        Response again = fixture.losingDatabase(() -> shop.refund(name, pay, 60));
+
+        assertThat(first.brief()).isEqualTo("201 ready");
+        assertThat(again.brief()).isEqualTo("503 database_unavailable");
+        assertThat(again.text("detail")).contains("whether").contains("same request again");
+    }
+
+    @Test
+    void read_stores_no_nonce_and_is_still_not_answered_twice() {
+        HttpRequest.Builder request = shop.signed("GET", "/v1/refunds/" + name, null, "");
+
+        assertThat(IntakeClient.send(request).brief()).isEqualTo("404 not_found");
+        assertThat(IntakeClient.send(request).brief()).isEqualTo("401 replayed_request");
+        assertThat(fixture.count("SELECT COUNT(*) FROM request_nonces WHERE path = '/v1/refunds/" + name + "'"))
+                .isZero();
+    }
+
+    @Test
+    void request_that_is_played_again_is_refused_and_one_that_is_signed_again_is_answered() {
+        shop.pay(pay, 100);
+        HttpRequest.Builder request = shop.signed("POST", "/v1/refunds", name, IntakeClient.refundBody(pay, 60, "TWD"));
+
+        assertThat(IntakeClient.send(request).brief()).isEqualTo("201 ready");
+        assertThat(IntakeClient.send(request).brief()).isEqualTo("401 replayed_request");
+        assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("200 ready");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a%2Fb", "a%5Cb", "%00", "%FF", "a?state[0]=ready"})
+    void address_that_the_container_itself_refuses_is_a_problem_like_any_other(String path) {
+        Response response = shop.get("/v1/refunds/" + path);
+
+        assertThat(response.brief()).isEqualTo("400 request_invalid");
+        assertThat(response.raw().headers().firstValue("Content-Type").orElse(""))
+                .startsWith("application/problem+json");
+    }
+
+    @Test
+    void checks_come_in_the_documented_order() {
+        IntakeClient stranger = new IntakeClient(shop.url(), "stranger", shop.secret());
+        String large = "x".repeat(70_000);
+
+        assertThat(stranger.get("/v1/nothing").brief()).isEqualTo("404 not_found");
+        assertThat(stranger.put("/v1/refunds", "{}").brief()).isEqualTo("405 method_not_allowed");
+        assertThat(IntakeClient.send(stranger.signed("POST", "/v1/refunds", null, large)
+                                .setHeader("Content-Type", "text/plain"))
+                        .brief())
+                .isEqualTo("413 body_too_large");
+        assertThat(IntakeClient.send(stranger.signed("POST", "/v1/refunds", null, "{}")
+                                .setHeader("Content-Type", "text/plain"))
+                        .brief())
+                .isEqualTo("415 media_type_unsupported");
+        assertThat(stranger.post("/v1/refunds", null, "{").brief()).isEqualTo("401 signature_invalid");
+        assertThat(shop.post("/v1/refunds", null, "{").brief()).isEqualTo("400 idempotency_key_missing");
+        assertThat(shop.post("/v1/refunds", "..", "{").brief()).isEqualTo("400 idempotency_key_invalid");
+        assertThat(shop.post("/v1/refunds", name, "{").brief()).isEqualTo("400 body_invalid");
+        assertThat(shop.refund(name, pay, 0).brief()).isEqualTo("422 payment_unknown");
+        shop.pay(pay, 100);
+        assertThat(shop.post("/v1/refunds", name, IntakeClient.refundBody(pay, 0, "EUR"))
+                        .brief())
+                .isEqualTo("422 currency_mismatch");
+        assertThat(shop.refund(name, pay, 0).brief()).isEqualTo("422 amount_invalid");
+    }
+}

@@ -1,0 +1,39 @@
+package dev.refundfence.refund;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Caller;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A well-formed request to register a payment.
+ *
+ * @param caller the caller
+ * @param paymentId the caller's own id; same form as an operation key
+ * @param providerRef the provider, account and provider's id of the payment
+ * @param captured the captured amount: more than zero, at most {@link Money#MAX_MINOR}; null if the provider is to be
+ *     asked
+ * @param earlierRefunds what other systems have refunded of it; no two have the same key or id
+ */
+public record ValidPaymentRequest(
+        Caller caller, String paymentId, ProviderRef providerRef, @Nullable Money captured, List<EarlierRefund> earlierRefunds) {
+
+    public ValidPaymentRequest {
+        earlierRefunds = List.copyOf(earlierRefunds);
+    }
+
+    /** For a payment without earlier refunds. */
+    public ValidPaymentRequest(Caller caller, String paymentId, ProviderRef at, @Nullable Money captured) {
+        this(caller, paymentId, at, captured, List.of());
+    }
+
+    /**
+     * The payment at its provider.
+     *
+     * @param provider the provider's name, as configured
+     * @param account the merchant account, mode and region that it was taken with; null for the configured one
+     * @param providerPaymentId the provider's id of it, in any form that its adapter knows
+     */
+    public record ProviderRef(String provider, @Nullable String account, String providerPaymentId) {}
+}

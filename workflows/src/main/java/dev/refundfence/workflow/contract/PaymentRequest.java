@@ -1,0 +1,58 @@
+package dev.refundfence.workflow.contract;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.refundfence.core.EarlierRefund;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A captured payment as a caller registers it, not yet validated.
+ *
+ * @param caller the caller's name; {@code a-z 0-9 -}, at most 64 characters
+ * @param paymentId the caller's own id of the payment
+ * @param provider the provider's name, as the refund workers are configured for it
+ * @param providerAccount the merchant account that it was taken with; null stores the one that is configured now
+ * @param providerPaymentId the provider's id of the payment
+ * @param capturedMinor integer minor units, more than zero; null, like {@code currency}, if the provider is to be asked
+ * @param currency upper-case ISO 4217 code
+ * @param earlierRefunds what other systems have refunded of it; null means nothing
+ * @param signature see {@link RequestSigner}; {@link TemporalRefundClient} adds it; null if unsigned
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record PaymentRequest(
+        String caller,
+        String paymentId,
+        String provider,
+        @Nullable String providerAccount,
+        String providerPaymentId,
+        @Nullable Long capturedMinor,
+        @Nullable String currency,
+        @Nullable List<EarlierRefund> earlierRefunds,
+        @Nullable String signature) {
+
+    /** Creates an unsigned registration without earlier refunds. */
+    public PaymentRequest(
+            String caller,
+            String paymentId,
+            String provider,
+            @Nullable String providerAccount,
+            String providerPaymentId,
+            long capturedMinor,
+            String currency) {
+        this(caller, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, null, null);
+    }
+
+    /** A copy with that signature; null for none. */
+    public PaymentRequest signed(@Nullable String signature) {
+        return new PaymentRequest(
+                caller,
+                paymentId,
+                provider,
+                providerAccount,
+                providerPaymentId,
+                capturedMinor,
+                currency,
+                earlierRefunds,
+                signature);
+    }
+}

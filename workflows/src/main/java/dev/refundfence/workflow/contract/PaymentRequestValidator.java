@@ -1,0 +1,168 @@
+package dev.refundfence.workflow.contract;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Caller;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.RefusalCode;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the format of payment registrations. Thread-safe. */
+public final class PaymentRequestValidator {
+
+    // The lengths are the columns' widths. Only characters that are safe in logs and terminals are allowed.
+    private static final Pattern PROVIDER = Pattern.compile("[a-z0-9-]{1,32}");
+    private static final Pattern ACCOUNT = Pattern.compile("[\\x21-\\x7e]{1,128}");
+    private static final Pattern PROVIDERS_ID = Pattern.compile("[\\x21-\\x7e]{1,255}");
+
+    /** The most earlier refunds of one payment. The payment stays locked while they are stored. */
+    public static final int MAX_EARLIER_REFUNDS = 500;
+
+    // An earlier date of a refund is a mistake, such as a zero timestamp or a wrong unit.
+    private static final Instant EARLIEST_REFUND = Instant.parse("2000-01-01T00:00:00Z");
+
+    private PaymentRequestValidator() {}
+
+    /** The result of {@link #parse}. */
+    public sealed interface ParseResult {}
+
+    /** Well formed. The store still checks that the provider is configured and the id is free. */
+    public record Parsed(ValidPaymentRequest request) implements ParseResult {}
+
+    /** Malformed. {@code message} names the field and the fix. */
+    public record Refused(RefusalCode code, String message) implements ParseResult {}
+
+    /** Checks the fields in the documented order and returns the first error. Never throws. */
+    public static ParseResult parse(PaymentRequest request) {
+        Refused error = checkIds(request);
+        if (error == null) {
+            error = checkCaptured(request);
+        }
+        if (error == null && request.earlierRefunds() != null) {
+            error = checkEarlierRefunds(request.earlierRefunds());
+        }
+        return error != null ? error : new Parsed(request(request));
+    }
+
+    /** Converts a validated registration back to its unsigned wire form. */
+    public static PaymentRequest toWireForm(ValidPaymentRequest request) {
+        Money captured = request.captured();
+        return new PaymentRequest(
+                request.caller().value(),
+                request.paymentId(),
+                request.providerRef().provider(),
+                request.providerRef().account(),
+                request.providerRef().providerPaymentId(),
+                captured == null ? null : captured.minor(),
+                captured == null ? null : captured.currency(),
+                request.earlierRefunds(),
+                null);
+    }
+
+    private static ValidPaymentRequest request(PaymentRequest request) {
+        return new ValidPaymentRequest(
+                new Caller(request.caller()),
+                request.paymentId(),
+                new ValidPaymentRequest.ProviderRef(request.provider(), request.providerAccount(), request.providerPaymentId()),
+                request.capturedMinor() == null || request.currency() == null
+                        ? null
+                        : new Money(request.capturedMinor(), request.currency()),
+                Objects.requireNonNullElse(request.earlierRefunds(), List.of()));
+    }
+
+    private static @Nullable Refused checkIds(PaymentRequest request) {
+        if (isMissing(request.caller()) || !Caller.isValid(request.caller())) {
+            return bodyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
+        }
+        if (isMissing(request.paymentId()) || !OperationKey.isValid(request.paymentId())) {
+            return bodyInvalid("payment_id must be " + OperationKey.RULE);
+        }
+        if (isMissing(request.provider()) || !PROVIDER.matcher(request.provider()).matches()) {
+            return bodyInvalid("provider must be the name of a configured provider, 1 to 32 characters of a-z 0-9 -");
+        }
+        String account = request.providerAccount();
+        if (account != null && !ACCOUNT.matcher(account).matches()) {
+            return bodyInvalid("provider_account must be 1 to 128 visible ASCII characters, or be left out");
+        }
+        if (isMissing(request.providerPaymentId())
+                || !PROVIDERS_ID.matcher(request.providerPaymentId()).matches()) {
+            return bodyInvalid("provider_payment_id must be 1 to 255 visible ASCII characters");
+        }
+        return null;
+    }
+
+    private static @Nullable Refused checkCaptured(PaymentRequest request) {
+        if (request.capturedMinor() == null || request.currency() == null) {
+            return request.capturedMinor() == null && request.currency() == null
+                    ? null
+                    : bodyInvalid("captured_minor and currency must be given together, or both be left to the provider");
+        }
+        if (!Money.isCurrency(request.currency())) {
+            return new Refused(
+                    RefusalCode.CURRENCY_INVALID, "currency must be an upper-case ISO 4217 code, such as EUR");
+        }
+        if (request.capturedMinor() <= 0 || request.capturedMinor() > Money.MAX_MINOR) {
+            return new Refused(
+                    RefusalCode.AMOUNT_INVALID,
+                    "captured_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is " + request.capturedMinor());
+        }
+        return null;
+    }
+
+    private static @Nullable Refused checkEarlierRefunds(List<EarlierRefund> refunds) {
+        if (refunds.size() > MAX_EARLIER_REFUNDS) {
+            return bodyInvalid(
+                    "earlier_refunds must have at most " + MAX_EARLIER_REFUNDS + " entries; it has " + refunds.size());
+        }
+        Set<String> keys = new HashSet<>();
+        Set<String> ids = new HashSet<>();
+        for (int i = 0; i < refunds.size(); i++) {
+            String error = isMissing(refunds.get(i)) ? " must be an object" : checkEarlierRefund(refunds.get(i), keys, ids);
+            if (error != null) {
+                return bodyInvalid("earlier_refunds[" + i + "]" + error);
+            }
+        }
+        return null;
+    }
+
+    /** The entry's error, or null. Adds its key and id to the sets, to find duplicates among the entries. */
+    private static @Nullable String checkEarlierRefund(EarlierRefund refund, Set<String> keys, Set<String> ids) {
+        String key = refund.operationKey();
+        String id = refund.providerRefundId();
+        if (refund.amountMinor() <= 0 || refund.amountMinor() > Money.MAX_MINOR) {
+            return ".amount_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is " + refund.amountMinor();
+        }
+        if (refund.refundedAt() != null && refund.refundedAt().isBefore(EARLIEST_REFUND)) {
+            return ".refunded_at must be after the year 1999, or be left out";
+        }
+        if (key != null && !OperationKey.isValid(key)) {
+            return ".operation_key must be " + OperationKey.RULE + ", or be left out";
+        }
+        // No provider's id has a colon. It is reserved for the names that we give to refunds without an id.
+        if (id != null && (!PROVIDERS_ID.matcher(id).matches() || id.contains(":"))) {
+            return ".provider_refund_id must be 1 to 255 visible ASCII characters without a colon, or be left out";
+        }
+        if (key != null && !keys.add(key)) {
+            return ".operation_key is also in an earlier entry; name each refund once";
+        }
+        return id != null && !ids.add(id)
+                ? ".provider_refund_id is also in an earlier entry; name each refund once"
+                : null;
+    }
+
+    private static Refused bodyInvalid(String message) {
+        return new Refused(RefusalCode.BODY_INVALID, message);
+    }
+
+    // The request is read from JSON, so any field can be null despite its declared type.
+    private static boolean isMissing(@Nullable Object field) {
+        return field == null;
+    }
+}

@@ -1,0 +1,97 @@
+package dev.refundfence.workflow.contract;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A caller's refund request as it crosses Temporal, not yet validated. Acceptance validates it, so a malformed request
+ * gives a refusal and never a failed workflow. Everything but reason and metadata is readable in the Temporal UI.
+ *
+ * @param caller the caller's name; {@code a-z 0-9 -}, at most 64 characters
+ * @param operationKey the idempotency key, created when the refund was decided and stored before the first request
+ * @param paymentId the caller's own id of the payment
+ * @param amountMinor integer minor units, more than zero
+ * @param currency upper-case ISO 4217 code, the payment's
+ * @param reason the caller's free text; null if none
+ * @param metadata the caller's labels; null means none
+ * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
+ * @param payment the payment, to be registered first; null if it is registered already. It has this request's caller
+ *     and payment id, and no signature of its own
+ * @param signature see {@link RequestSigner}; {@link TemporalRefundClient} adds it; null if unsigned
+ * @param encryptedText reason and metadata on their way through Temporal; {@link TemporalRefundClient} sets it; else
+ *     null
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record RefundRequest(
+        String caller,
+        String operationKey,
+        String paymentId,
+        long amountMinor,
+        String currency,
+        @Nullable String reason,
+        @Nullable Map<String, String> metadata,
+        boolean bulk,
+        @Nullable PaymentRequest payment,
+        @Nullable String signature,
+        @Nullable String encryptedText) {
+
+    /** Creates an unsigned request for a single refund of a registered payment. */
+    public RefundRequest(
+            String caller,
+            String operationKey,
+            String paymentId,
+            long amountMinor,
+            String currency,
+            @Nullable String reason,
+            @Nullable Map<String, String> metadata) {
+        this(caller, operationKey, paymentId, amountMinor, currency, reason, metadata, false, null, null, null);
+    }
+
+    /** A copy with that signature; null for none. */
+    public RefundRequest signed(@Nullable String signature) {
+        return new RefundRequest(
+                caller,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                metadata,
+                bulk,
+                payment,
+                signature,
+                encryptedText);
+    }
+
+    RefundRequest withText(
+            @Nullable String reason, @Nullable Map<String, String> metadata, @Nullable String encryptedText) {
+        return new RefundRequest(
+                caller,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                metadata,
+                bulk,
+                payment,
+                signature,
+                encryptedText);
+    }
+
+    boolean hasText() {
+        return reason != null || (metadata != null && !metadata.isEmpty());
+    }
+
+    /** Creates an unsigned request without reason or metadata. */
+    public static RefundRequest of(
+            String caller, String operationKey, String paymentId, long amountMinor, String currency) {
+        return new RefundRequest(caller, operationKey, paymentId, amountMinor, currency, null, null);
+    }
+
+    /** A request that has only the refund's key. It starts the workflow of a stored refund, or cancels that refund. */
+    public static RefundRequest keyOnly(String caller, String operationKey) {
+        return of(caller, operationKey, "", 0, "");
+    }
+}

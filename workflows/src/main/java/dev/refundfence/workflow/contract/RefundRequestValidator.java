@@ -1,0 +1,148 @@
+package dev.refundfence.workflow.contract;
+
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Caller;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.refund.ValidRefundRequest.Extras;
+import dev.refundfence.refund.RefusalCode;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Validates refund requests as they arrive, and converts them from and to their wire form. Thread-safe. */
+public final class RefundRequestValidator {
+
+    /** The maximum length of a reason, in characters. */
+    public static final int MAX_REASON = NewRefund.MAX_REASON;
+
+    private RefundRequestValidator() {}
+
+    /** The result of {@link #parse}. */
+    public sealed interface ParseResult {}
+
+    /** Well formed. Acceptance still checks it against the payment. */
+    public record Parsed(ValidRefundRequest request) implements ParseResult {}
+
+    /** Malformed, and refused without being stored. {@code message} names the field and the fix. */
+    public record Refused(RefusalCode code, String message) implements ParseResult {}
+
+    /**
+     * Checks the fields in the order of {@link RefusalCode} and returns the first error. Never throws. Acceptance checks the
+     * amount later, because a key conflict or an unknown payment takes precedence.
+     */
+    public static ParseResult parse(RefundRequest request) {
+        Refused error = checkKey(request);
+        if (error == null) {
+            error = checkBody(request);
+        }
+        if (error != null) {
+            return error;
+        }
+        PaymentRequest payment = request.payment();
+        if (payment == null) {
+            return new Parsed(request(request, null));
+        }
+        if (!request.caller().equals(payment.caller()) || !request.paymentId().equals(payment.paymentId())) {
+            return bodyInvalid("payment must have the caller and the payment_id of its refund");
+        }
+        PaymentRequestValidator.ParseResult parsed = PaymentRequestValidator.parse(payment);
+        return parsed instanceof PaymentRequestValidator.Refused wrong
+                ? new Refused(wrong.code(), "payment: " + wrong.message())
+                : new Parsed(request(request, ((PaymentRequestValidator.Parsed) parsed).request()));
+    }
+
+    /** Converts a validated request back to its unsigned wire form. */
+    public static RefundRequest toWireForm(ValidRefundRequest request) {
+        Extras extras = request.extras();
+        return new RefundRequest(
+                request.key().caller().value(),
+                request.key().operationKey().value(),
+                request.paymentId(),
+                request.amount().minor(),
+                request.amount().currency(),
+                extras.reason(),
+                extras.metadata(),
+                extras.bulk(),
+                request.payment() == null ? null : PaymentRequestValidator.toWireForm(request.payment()),
+                null,
+                null);
+    }
+
+    /** The key of a request made by {@link RefundRequest#keyOnly}; null for a full request, and for a malformed key. */
+    public static @Nullable RefundKey keyIfKeyOnly(RefundRequest request) {
+        boolean onlyNames = request.signed(null).equals(RefundRequest.keyOnly(request.caller(), request.operationKey()));
+        return onlyNames && checkKey(request) == null ? key(request) : null;
+    }
+
+    /** Describes even a malformed request: {@code 12.50 EUR of pay-1001}, or its key if it has nothing else. */
+    public static String describe(RefundRequest request) {
+        return keyIfKeyOnly(request) == null
+                ? describeAmount(request) + " of " + request.paymentId()
+                : request.caller() + "/" + request.operationKey();
+    }
+
+    /** The amount for display: {@code 12.50 EUR}, or minor units if the currency is unknown. */
+    public static String describeAmount(RefundRequest request) {
+        return isMissing(request.currency()) || !Money.isCurrency(request.currency())
+                ? request.amountMinor() + " minor units of " + request.currency()
+                : new Money(request.amountMinor(), request.currency()).toString();
+    }
+
+    private static ValidRefundRequest request(RefundRequest request, @Nullable ValidPaymentRequest payment) {
+        return new ValidRefundRequest(
+                key(request),
+                request.paymentId(),
+                new Money(request.amountMinor(), request.currency()),
+                new Extras(request.reason(), request.metadata() == null ? Map.of() : request.metadata(), request.bulk()),
+                payment);
+    }
+
+    private static RefundKey key(RefundRequest request) {
+        return new RefundKey(new Caller(request.caller()), new OperationKey(request.operationKey()));
+    }
+
+    private static @Nullable Refused checkKey(RefundRequest request) {
+        if (isMissing(request.caller()) || !Caller.isValid(request.caller())) {
+            return keyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
+        }
+        if (isMissing(request.operationKey()) || !OperationKey.isValid(request.operationKey())) {
+            return keyInvalid("operation_key must be " + OperationKey.RULE);
+        }
+        return null;
+    }
+
+    private static @Nullable Refused checkBody(RefundRequest request) {
+        if (isMissing(request.paymentId()) || !OperationKey.isValid(request.paymentId())) {
+            return bodyInvalid("payment_id must be " + OperationKey.RULE);
+        }
+        if (isMissing(request.currency()) || !Money.isCurrency(request.currency())) {
+            return bodyInvalid("currency must be an upper-case ISO 4217 code, such as EUR");
+        }
+        String reason = request.reason();
+        if (reason != null && reason.length() > MAX_REASON) {
+            return bodyInvalid("reason must have at most " + MAX_REASON + " characters; it has " + reason.length());
+        }
+        return containsNull(request.metadata()) ? bodyInvalid("metadata must not hold null") : null;
+    }
+
+    private static Refused keyInvalid(String message) {
+        return new Refused(RefusalCode.IDEMPOTENCY_KEY_INVALID, message);
+    }
+
+    private static Refused bodyInvalid(String message) {
+        return new Refused(RefusalCode.BODY_INVALID, message);
+    }
+
+    // The request is read from JSON, so any field can be null despite its declared type.
+    private static boolean isMissing(@Nullable Object field) {
+        return field == null;
+    }
+
+    private static boolean containsNull(@Nullable Map<String, String> metadata) {
+        return metadata != null
+                && metadata.entrySet().stream().anyMatch(e -> isMissing(e.getKey()) || isMissing(e.getValue()));
+    }
+}

@@ -1,0 +1,164 @@
+package dev.refundfence.workflow.contract;
+
+import dev.refundfence.signature.SigningSecret;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs requests that are sent through Temporal, with the caller's HTTP secret: HMAC-SHA256 in hex (docs/reference/signed-requests.md).
+ * The signed text is the request's whole JSON, so a field that is added to a request is signed too. Make such a field nullable: null
+ * fields are left out, so the signatures of older clients stay valid. Immutable and thread-safe.
+ */
+public final class RequestSigner {
+
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
+    private static final SecureRandom RANDOM = new SecureRandom();
+    // Writes canonical JSON as in RFC 8785, which callers in other languages can reproduce.
+    private static final ObjectMapper JSON = RefundDataConverter.mapper()
+            .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL)
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .configure(JsonWriteFeature.WRITE_HEX_UPPER_CASE.mappedFeature(), false);
+
+    private record Text(@Nullable String reason, @Nullable Map<String, String> metadata) {}
+
+    private final SigningSecret secret;
+
+    /** Refuses a secret of fewer than 32 bytes in UTF-8 with an {@link IllegalArgumentException}. */
+    public RequestSigner(String secret) {
+        this.secret = SigningSecret.of(secret);
+    }
+
+    /** The signature that requests this refund. {@code request} has its reason and metadata in plain text. */
+    public String signRefund(RefundRequest request) {
+        return sign("refund", withoutSignature(request));
+    }
+
+    /** The signature that registers this payment. */
+    public String signPayment(PaymentRequest request) {
+        return sign("payment", withoutSignature(request));
+    }
+
+    /** The signature that cancels this refund. */
+    public String signCancel(RefundKey refund) {
+        return sign("cancel", refund.caller().value(), refund.operationKey().value());
+    }
+
+    /**
+     * The signature that asks for a refund's status. The request's nonce makes it unique, so an old answer is useless.
+     */
+    public String signStatus(StatusRequest request) {
+        return sign("status", withoutSignature(request));
+    }
+
+    /** The signed answer to the status request with that signature: a MAC, a colon, and the refund's JSON. */
+    public String signAnswer(String document, String signature) {
+        return sign("summary", signature, document) + ":" + document;
+    }
+
+    /** The refund's JSON in the result of {@link #signAnswer}. The MAC is not verified. */
+    public static String documentOf(String summary) {
+        return summary.substring(summary.indexOf(':') + 1);
+    }
+
+    /** The request as it is sent through Temporal: signed, with reason and metadata encrypted. */
+    RefundRequest signAndEncrypt(RefundRequest request) {
+        String signature = signRefund(request);
+        RefundRequest signed = request.signed(signature);
+        return signed.hasText()
+                ? signed.withText(null, null, encrypt(json(new Text(request.reason(), request.metadata())), signature))
+                : signed;
+    }
+
+    /** The request with reason and metadata in plain text; empty unless this secret encrypted them for this request. */
+    public Optional<RefundRequest> decrypt(RefundRequest request) {
+        String json = decrypt(String.valueOf(request.encryptedText()), String.valueOf(request.signature()))
+                .orElse("null");
+        try {
+            return Optional.ofNullable(JSON.readValue(json, Text.class))
+                    .map(text -> request.withText(text.reason(), text.metadata(), null));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if the text is damaged, or was not encrypted with this secret for the request with that signature. */
+    Optional<String> decrypt(String encrypted, String signature) {
+        try {
+            byte[] both = Base64.getDecoder().decode(encrypted);
+            if (both.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
+                return Optional.empty();
+            }
+            byte[] text =
+                    cipher(Cipher.DECRYPT_MODE, signature, both).doFinal(both, NONCE_BYTES, both.length - NONCE_BYTES);
+            return Optional.of(new String(text, StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Encrypts a text for the request with that signature: AES-256-GCM, written as base64 of nonce and ciphertext. */
+    public String encrypt(String text, String signature) {
+        byte[] nonce = new byte[NONCE_BYTES];
+        RANDOM.nextBytes(nonce);
+        try {
+            byte[] ciphertext =
+                    cipher(Cipher.ENCRYPT_MODE, signature, nonce).doFinal(text.getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder()
+                    .encodeToString(ByteBuffer.allocate(NONCE_BYTES + ciphertext.length)
+                            .put(nonce)
+                            .put(ciphertext)
+                            .array());
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("every Java platform has AES-GCM", missing);
+        }
+    }
+
+    // The key is derived from the request's signature, so that a ciphertext cannot be moved to another request.
+    private Cipher cipher(int mode, String signature, byte[] nonce) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(
+                mode,
+                new SecretKeySpec(HexFormat.of().parseHex(sign("text", signature)), "AES"),
+                new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
+        return cipher;
+    }
+
+    private static String withoutSignature(Record request) {
+        Map<?, ?> fields = JSON.convertValue(request, Map.class);
+        fields.remove("signature");
+        return json(fields);
+    }
+
+    private static String json(Object value) {
+        try {
+            return JSON.writeValueAsString(value);
+        } catch (IOException e) {
+            throw new IllegalStateException("a request could not be written as JSON", e);
+        }
+    }
+
+    // The fields cannot run into each other, because neither JSON nor a valid key contains a line feed. The first line
+    // keeps this signature from being valid for an HTTP request.
+    private String sign(String... fields) {
+        String text = "refund-fence request v1\n" + String.join("\n", fields);
+        return HexFormat.of().formatHex(secret.sign(text));
+    }
+}
