@@ -1,9 +1,9 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.intake.Cancellations;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -36,13 +36,15 @@ public record CallerSteps(RequestVerifier verifier, RefundRequests requests, Can
             RefundRequest refundRequest,
             RefundRequests signed,
             BiFunction<ValidRefundRequest, AcceptAnswer.Refused, AcceptAnswer> unsigned) {
-        RefundRequest plain =
-                refundRequest.encryptedText() == null ? refundRequest : verifier.decrypt(refundRequest).orElse(refundRequest);
+        RefundRequest plain = refundRequest.encryptedText() == null
+                ? refundRequest
+                : verifier.decrypt(refundRequest).orElse(refundRequest);
         return switch (RefundRequestValidator.parse(plain)) {
             case RefundRequestValidator.Parsed(ValidRefundRequest request) -> {
                 AcceptAnswer.Refused refusal =
                         verifier.verify(request.key().caller(), plain.signature(), signer -> signer.signRefund(plain));
-                // With allow-unsigned-requests no signature is checked, and an unreadable reason would be dropped in silence.
+                // With allow-unsigned-requests no signature is checked, and an unreadable reason would be dropped in
+                // silence.
                 if (refusal == null && plain.encryptedText() != null) {
                     refusal = new AcceptAnswer.Refused(
                             RefusalCode.SIGNATURE_INVALID,
@@ -59,7 +61,8 @@ public record CallerSteps(RequestVerifier verifier, RefundRequests requests, Can
         if (key == null) {
             return new CancelAnswer.NotFound();
         }
-        AcceptAnswer.Refused refusal = verifier.verify(key.caller(), stored.signature(), signer -> signer.signCancel(key));
+        AcceptAnswer.Refused refusal =
+                verifier.verify(key.caller(), stored.signature(), signer -> signer.signCancel(key));
         if (refusal == null) {
             return cancels.cancel(key);
         }

@@ -2,8 +2,6 @@ package dev.refundfence.activity;
 
 import static dev.refundfence.provider.ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED;
 
-import dev.refundfence.provider.SendRequest;
-import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -12,7 +10,9 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.Outflow;
@@ -77,7 +77,9 @@ public final class OutflowCalls {
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
         if (outflow.kind() != Outflow.Kind.REFUND || (contract.looksUpByDifference() && payment != null)) {
-            return payment != null && showsOutflow(contract, outflow) ? read(claim, payment) : recordNotShown(claim, LOOKUP_UNSUPPORTED);
+            return payment != null && showsOutflow(contract, outflow)
+                    ? read(claim, payment)
+                    : recordNotShown(claim, LOOKUP_UNSUPPORTED);
         }
         ProviderResult result = findAtProvider(gateway, claim);
         if (payment != null) {
@@ -89,8 +91,9 @@ public final class OutflowCalls {
                             .filter(event -> !isAbout(event, outflow))
                             .toList());
         }
-        Optional<ProviderEvent> shown =
-                result.reports().stream().filter(event -> isAbout(event, outflow)).findFirst();
+        Optional<ProviderEvent> shown = result.reports().stream()
+                .filter(event -> isAbout(event, outflow))
+                .findFirst();
         if (result.outcome() instanceof ProviderOutcome.Declined) {
             List<String> namedPayments = shown.map(ProviderEvent::refund)
                     .map(ReportedRefund::providerPaymentIds)
@@ -176,7 +179,8 @@ public final class OutflowCalls {
         return new ProviderResult(
                 ours.outcome(),
                 ours.reply(),
-                List.of(new ProviderEvent(reported.providerRefundId(), about, any -> ours.outcome(), ours.reply(), reported)));
+                List.of(new ProviderEvent(
+                        reported.providerRefundId(), about, any -> ours.outcome(), ours.reply(), reported)));
     }
 
     private static boolean isAbout(ProviderEvent event, Outflow outflow) {

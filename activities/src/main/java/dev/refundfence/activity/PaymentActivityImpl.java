@@ -1,8 +1,8 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequestValidator;
@@ -29,8 +29,8 @@ public record PaymentActivityImpl(RequestVerifier verifier, Registrations regist
     }
 
     private RegisterResult register(PaymentRequest paymentRequest, ValidPaymentRequest request) {
-        AcceptAnswer.Refused refusal =
-                verifier.verify(request.caller(), paymentRequest.signature(), signer -> signer.signPayment(paymentRequest));
+        AcceptAnswer.Refused refusal = verifier.verify(
+                request.caller(), paymentRequest.signature(), signer -> signer.signPayment(paymentRequest));
         if (refusal == null) {
             return toResult(registrations.register(request));
         }

@@ -73,7 +73,8 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
         if (!gateway.account().equals(query.account())) {
             return noAnswer(StopReason.WRONG_ACCOUNT);
         }
-        Duration left = gateway.contract().looksUpByDifference() ? controls.lockOutLeft(query.provider()) : Duration.ZERO;
+        Duration left =
+                gateway.contract().looksUpByDifference() ? controls.lockOutLeft(query.provider()) : Duration.ZERO;
         if (left.isPositive()) {
             return new PaymentResult(
                     new PaymentRead.NoAnswer(new NotSent(StopReason.LOCKED_OUT, "the account is locked out", left)));
@@ -106,7 +107,13 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
             RefundedTotal total = Objects.requireNonNull(shown.total(), "the adapter must show the total");
             return inbox.refundedTotals().recordOutsideRefunds(query, shown.captured(), total)
                     ? new PaymentResult(new PaymentRead.Described(
-                            shown.captured(), shown.unsupportedReason(), false, PaymentRead.RefundCoverage.EXPLAINED, null, total, PaymentRead.Split.NONE))
+                            shown.captured(),
+                            shown.unsupportedReason(),
+                            false,
+                            PaymentRead.RefundCoverage.EXPLAINED,
+                            null,
+                            total,
+                            PaymentRead.Split.NONE))
                     : result;
         }
         // Only a complete read confirms its refunds. One that broke off may list an entry that is no refund.

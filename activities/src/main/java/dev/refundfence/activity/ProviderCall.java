@@ -1,7 +1,6 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -11,6 +10,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;
@@ -69,7 +69,8 @@ public final class ProviderCall {
     @Nullable
     ProviderOutcome make(Fence fence, NextAction kind) {
         long started = nanoClock.getAsLong();
-        BeginAnswer answer = calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> requestBody(send, PaymentRead.NOT_READ));
+        BeginAnswer answer =
+                calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> requestBody(send, PaymentRead.NOT_READ));
         if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
             PaymentRead read = readPayment(query);
             started = nanoClock.getAsLong();
@@ -149,8 +150,9 @@ public final class ProviderCall {
         return gateway.contract()
                 .lookup()
                 .bestWay(send.providerRefundId() != null)
-                .map(way ->
-                        way == ProviderContract.LookupWay.DIFFERENCE ? lookUpByDifference(fence) : gateway.lookUp(send, way))
+                .map(way -> way == ProviderContract.LookupWay.DIFFERENCE
+                        ? lookUpByDifference(fence)
+                        : gateway.lookUp(send, way))
                 .orElseGet(() -> new ProviderResult(Unknown.LOOKUP_UNSUPPORTED, null));
     }
 

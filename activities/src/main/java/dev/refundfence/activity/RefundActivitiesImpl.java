@@ -26,12 +26,12 @@ import org.slf4j.MDC;
 
 /** Delegates each step of a refund to the class that implements it. Thread-safe. */
 public record RefundActivitiesImpl(
-            CallerSteps callerSteps,
-            Claims claims,
-            Admissions admissions,
-            PermitBalances balances,
-            ProviderCall call,
-            FencedWrites writes)
+        CallerSteps callerSteps,
+        Claims claims,
+        Admissions admissions,
+        PermitBalances balances,
+        ProviderCall call,
+        FencedWrites writes)
         implements RefundActivities {
 
     @Override
@@ -98,7 +98,8 @@ public record RefundActivitiesImpl(
             }
             // A successful send, the common case, always leads to "complete", so the database need not be asked.
             boolean paid = kind == NextAction.SEND && outcome instanceof ProviderOutcome.Succeeded;
-            return new CallReport(paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.oneLine(outcome.text()));
+            return new CallReport(
+                    paid ? Verdict.COMPLETE : writes.preview(fence), OperatorText.oneLine(outcome.text()));
         }
     }
 

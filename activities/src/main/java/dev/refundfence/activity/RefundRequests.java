@@ -1,8 +1,8 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.payment.Payments;
@@ -30,8 +30,10 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
             return acceptRegistered(request, operator);
         }
         return switch (registrations.findOrRegister(request.payment())) {
-            case RegisterAnswer.Registered(StoredPayment stored) -> acceptRegistered(withStoredPaymentId(stored, request), operator);
-            case RegisterAnswer.AlreadyRegistered(StoredPayment stored) -> acceptRegistered(withStoredPaymentId(stored, request), operator);
+            case RegisterAnswer.Registered(StoredPayment stored) ->
+                acceptRegistered(withStoredPaymentId(stored, request), operator);
+            case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->
+                acceptRegistered(withStoredPaymentId(stored, request), operator);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
                 intake.refuse(request, operator, new AcceptAnswer.Refused(code, "payment: " + message));
         };

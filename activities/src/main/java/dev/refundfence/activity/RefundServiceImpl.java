@@ -83,7 +83,8 @@ public record RefundServiceImpl(CallerSteps callerSteps, PaymentActivityImpl pay
 
     private static <T, R> OperationHandler<T, R> sync(
             Function<T, @Nullable String> signature, Function<T, @Nullable R> operation) {
-        return OperationHandler.sync((context, details, request) -> operation.apply(requireSignature(request, signature)));
+        return OperationHandler.sync(
+                (context, details, request) -> operation.apply(requireSignature(request, signature)));
     }
 
     /** A malformed request arrives as null. The operation itself verifies the signature. */

@@ -3,14 +3,14 @@ package dev.refundfence.activity;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.PaymentReadException;
-import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.rules.SendRules;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.store.database.OperatorActions;
@@ -89,7 +89,8 @@ public final class Registrations {
     }
 
     private RegisterAnswer register(ValidPaymentRequest request, boolean underAnyId) {
-        StoredPayment stored = findStored(payments, request, request.providerRef().providerPaymentId(), underAnyId);
+        StoredPayment stored =
+                findStored(payments, request, request.providerRef().providerPaymentId(), underAnyId);
         // A registration without an amount is never a mere repeat: it asks what the provider has captured by now.
         if (stored != null && (underAnyId || request.captured() != null) && addsNothing(request, stored.payment())) {
             return new RegisterAnswer.AlreadyRegistered(stored);
@@ -116,13 +117,17 @@ public final class Registrations {
         }
         String newId = underAnyId && !hasOwnId(request) ? providersId : request.paymentId();
         return new Payment(
-                request.caller(), stored == null ? newId : stored.payment().paymentId(), named.providerRef(), named.captured());
+                request.caller(),
+                stored == null ? newId : stored.payment().paymentId(),
+                named.providerRef(),
+                named.captured());
     }
 
     /** A dry run of {@link #findOrRegister} against the {@code known} payments. Earlier refunds are not supported. */
     RegisterAnswer preview(ValidPaymentRequest request, KnownPayments known) {
         return RegisterAnswer.catchingRefusal(() -> {
-            StoredPayment stored = findStored(known, request, request.providerRef().providerPaymentId(), true);
+            StoredPayment stored =
+                    findStored(known, request, request.providerRef().providerPaymentId(), true);
             if (stored != null && addsNothing(request, stored.payment())) {
                 return new RegisterAnswer.AlreadyRegistered(stored);
             }
@@ -148,7 +153,8 @@ public final class Registrations {
 
     private long refundableAtProvider(Payment payment) {
         String name = payment.providerRef().provider();
-        ProviderGateway.PaymentResult result = withinReadQuota(name, 1, () -> reader.fetch(payment.query(0, null, 0L), List.of()))
+        ProviderGateway.PaymentResult result = withinReadQuota(
+                        name, 1, () -> reader.fetch(payment.query(0, null, 0L), List.of()))
                 .result();
         PaymentRead.Described shown = switch (result.read()) {
             case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(name, missing.notSent());
@@ -198,7 +204,8 @@ public final class Registrations {
     // A request without an account matches the stored account, whatever is configured now.
     private boolean addsNothing(ValidPaymentRequest request, Payment stored) {
         ValidPaymentRequest.ProviderRef at = request.providerRef();
-        String account = Objects.requireNonNullElse(at.account(), stored.providerRef().account());
+        String account =
+                Objects.requireNonNullElse(at.account(), stored.providerRef().account());
         return new Payment.ProviderRef(at.provider(), account, at.providerPaymentId()).equals(stored.providerRef())
                 && (request.captured() == null || covers(stored.captured(), request.captured()))
                 && intake.hasEarlierRefunds(stored, request.earlierRefunds());
@@ -220,7 +227,8 @@ public final class Registrations {
     }
 
     private RegisterAnswer registerWithHistory(Payment payment, List<EarlierRefund> refunds) {
-        ProviderContract contract = providers.get(payment.providerRef().provider()).contract();
+        ProviderContract contract =
+                providers.get(payment.providerRef().provider()).contract();
         if (!contract.showsOutflows()) {
             return intake.register(payment, new DeclaredHistory(refunds, contract));
         }
@@ -230,7 +238,8 @@ public final class Registrations {
         PaymentReader.Fetched asked = read(payment, ids);
         var shown = (PaymentRead.Described) asked.result().read();
         RegisterAnswer answer = intake.register(
-                payment, new DeclaredHistory(refunds, contract, shown, asked.result().refunds()));
+                payment,
+                new DeclaredHistory(refunds, contract, shown, asked.result().refunds()));
         if (answer instanceof RegisterAnswer.Refused) {
             return answer;
         }
@@ -265,7 +274,9 @@ public final class Registrations {
                     .filter(registered -> !mayHaveFurtherCapture(registered))
                     .orElseGet(() -> identify(request));
             Payment known = registeredAt(shown.providerRef()).orElse(null);
-            String newId = hasOwnId(request) ? request.paymentId() : shown.providerRef().providerPaymentId();
+            String newId = hasOwnId(request)
+                    ? request.paymentId()
+                    : shown.providerRef().providerPaymentId();
             Payment payment = known == null
                     ? new Payment(request.caller(), newId, shown.providerRef(), shown.captured())
                     : withHigherCapture(known, shown.captured());
@@ -274,7 +285,8 @@ public final class Registrations {
             actions.record(new OperatorActions.Action(
                     operator,
                     known == null ? OperatorActions.Kind.REGISTER_PAYMENT : OperatorActions.Kind.READ_PAYMENT,
-                    new OperatorActions.ActionTarget(payment.caller().value(), null, payment.paymentId(), payment.captured()),
+                    new OperatorActions.ActionTarget(
+                            payment.caller().value(), null, payment.paymentId(), payment.captured()),
                     payment.caller() + ", " + at.provider() + " " + at.providerPaymentId(),
                     null));
             RegisterAnswer answer = intake.register(payment);
@@ -369,7 +381,8 @@ public final class Registrations {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         }
         requireRefundable(name, gateway, captured);
-        return new Payment(request.caller(), request.paymentId(), new Payment.ProviderRef(name, gateway.account(), id), captured);
+        return new Payment(
+                request.caller(), request.paymentId(), new Payment.ProviderRef(name, gateway.account(), id), captured);
     }
 
     private ProviderGateway gateway(ValidPaymentRequest.ProviderRef at) {

@@ -1,8 +1,8 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.workflow.contract.RequestSigner;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusActivity;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
@@ -45,7 +45,8 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer docume
         VerifiedRequest verified = verify(request);
         return verified == null
                 ? null
-                : verified.signer().signAnswer(documents.toJson(verified.key(), false), String.valueOf(request.signature()));
+                : verified.signer()
+                        .signAnswer(documents.toJson(verified.key(), false), String.valueOf(request.signature()));
     }
 
     boolean isSigned(StatusRequest request) {

@@ -1,8 +1,8 @@
 package dev.refundfence.rules;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 
 /**

@@ -23,7 +23,8 @@ record CaseRules(PaymentBooks books) {
         for (Refund refund : books.refunds()) {
             CaseReason reason = closedRefundMismatch(refund);
             if (reason != null) {
-                String fingerprint = refund.state() + " " + refund.booking() + " " + payoutsFingerprint(refund) + reversalsFingerprint();
+                String fingerprint = refund.state() + " " + refund.booking() + " " + payoutsFingerprint(refund)
+                        + reversalsFingerprint();
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), fingerprint));
             }
         }
@@ -42,7 +43,8 @@ record CaseRules(PaymentBooks books) {
                 + books.sum(Outflow::isConfirmed)
                 - books.captured().minor();
         if (excess > 0) {
-            cases.add(new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
+            cases.add(
+                    new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
         } else {
             new Payouts(books).findDoublePayments(payouts()).forEach(repeat -> cases.add(paidTwice(repeat)));
         }
@@ -119,7 +121,8 @@ record CaseRules(PaymentBooks books) {
                 newest == null ? null : newest.id(),
                 repeat.outflow().id(),
                 newest == null ? books.countedMinor(repeat.outflow()) : newest.amountMinor(),
-                repeat.others().stream().map(payout -> payout.outflow().id()).toList() + " " + payoutsFingerprint(newest));
+                repeat.others().stream().map(payout -> payout.outflow().id()).toList() + " "
+                        + payoutsFingerprint(newest));
     }
 
     @Nullable
@@ -191,8 +194,8 @@ record CaseRules(PaymentBooks books) {
     /** How much of these outflows is left for the refund, after the other refunds that they are said to have paid. */
     private long amountLeftFor(Refund refund, List<Outflow> paid) {
         return paid.stream()
-                .mapToLong(
-                        outflow -> books.countedMinor(outflow) - Math.max(0, debtsClosedBy(outflow) - refund.amountMinor()))
+                .mapToLong(outflow ->
+                        books.countedMinor(outflow) - Math.max(0, debtsClosedBy(outflow) - refund.amountMinor()))
                 .map(left -> Math.max(0, left))
                 .sum();
     }

@@ -16,8 +16,8 @@ public sealed interface Decision {
                 switch (this) {
                     case Complete c -> "complete: book refund " + c.providerRefundId();
                     case Reschedule r ->
-                        "reschedule: " + r.next().word() + " in " + OperatorText.formatDuration(r.after()) + ", because "
-                                + r.why().text();
+                        "reschedule: " + r.next().word() + " in " + OperatorText.formatDuration(r.after())
+                                + ", because " + r.why().text();
                     case Fail f -> "fail: " + f.code();
                     case ManualReview r ->
                         "review: " + r.reason().word() + ", because " + r.why().text();

@@ -88,7 +88,8 @@ public final class DifferenceRules {
      * @param isOnlyRefunder whether the merchant has declared itself the only refunder, and none of our records
      *     contradicts that
      */
-    public record PaymentAfterSend(RefundedTotal total, long capturedMinor, Map<String, Long> unknownRefunds, boolean isOnlyRefunder) {
+    public record PaymentAfterSend(
+            RefundedTotal total, long capturedMinor, Map<String, Long> unknownRefunds, boolean isOnlyRefunder) {
 
         /**
          * The id under which to book our send: that of the only new refund, if it has this amount. {@code otherwise} if

@@ -51,7 +51,8 @@ public final class HistoryMatching {
     /**
      * Maps the index of each declared refund to its match. No known refund is used twice. A new refund has no entry.
      */
-    public static Map<Integer, KnownRefund> match(List<EarlierRefund> declared, String currency, Collection<KnownRefund> known) {
+    public static Map<Integer, KnownRefund> match(
+            List<EarlierRefund> declared, String currency, Collection<KnownRefund> known) {
         List<BiPredicate<EarlierRefund, KnownRefund>> surestFirst = List.of(
                 (refund, other) -> other.reference().equals(refund.providerRefundId()),
                 (refund, other) -> mayBeTheSame(refund, other, currency)

@@ -160,7 +160,8 @@ public record Outflow(
      * it only now.
      */
     boolean predates(Instant request) {
-        return learntAt().isBefore(request) || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(DATE_MARGIN)));
+        return learntAt().isBefore(request)
+                || (kind == Kind.REFUND && isBefore(createdNoLaterThan, request.minus(DATE_MARGIN)));
     }
 
     /** Whether we had heard of it, or the provider had made it, before that time. */
@@ -183,7 +184,10 @@ public record Outflow(
     /** Whether it is a lost dispute, and a settlement file shows a further chargeback that is not checked yet. */
     boolean mayHaveGrown() {
         OutflowStatus.OpenHint doubt = status.openHint();
-        return kind == Kind.DISPUTE && isConfirmed() && doubt != null && doubt.reportedStatus() == ReportedRefund.Status.UNKNOWN;
+        return kind == Kind.DISPUTE
+                && isConfirmed()
+                && doubt != null
+                && doubt.reportedStatus() == ReportedRefund.Status.UNKNOWN;
     }
 
     /**

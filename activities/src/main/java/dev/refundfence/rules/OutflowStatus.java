@@ -157,7 +157,10 @@ public record OutflowStatus(
             return new OutflowStatus(State.CONFIRMED, shown, false, new OpenHint(Status.FAILED, true, now, 0, false));
         }
         return new OutflowStatus(
-                overrulingStands ? state : failed ? State.REVERSED : State.CONFIRMED, shown, overrulingStands, hintMayBeNewer ? openHint : null);
+                overrulingStands ? state : failed ? State.REVERSED : State.CONFIRMED,
+                shown,
+                overrulingStands,
+                hintMayBeNewer ? openHint : null);
     }
 
     /** The status after a look-up that began after the newest hint, and found the outflow. */
@@ -176,7 +179,10 @@ public record OutflowStatus(
         }
         OutflowStatus after = afterProof(shown, true, failureIsFinal, now);
         OpenHint open = after.openHint;
-        if (openHint == null || open == null || open.reportedStatus() != Status.FAILED || after.state == State.REVERSED) {
+        if (openHint == null
+                || open == null
+                || open.reportedStatus() != Status.FAILED
+                || after.state == State.REVERSED) {
             return after.with(null);
         }
         OpenHint denied = open.afterDenial(contract.lookup(), now);
@@ -299,9 +305,10 @@ public record OutflowStatus(
             return Backoff.longer(contract.sendVisibleWithin(), age);
         }
         LookupPromise promise = contract.lookup();
-        Duration betweenDenials = openHint == null || openHint.denials() == 0 || openHint.denials() >= promise.notFoundTimes()
-                ? Duration.ZERO
-                : promise.notFoundSpan().dividedBy(promise.notFoundTimes() - 1L);
+        Duration betweenDenials =
+                openHint == null || openHint.denials() == 0 || openHint.denials() >= promise.notFoundTimes()
+                        ? Duration.ZERO
+                        : promise.notFoundSpan().dividedBy(promise.notFoundTimes() - 1L);
         return Backoff.longer(
                 Backoff.longer(limits.polling().getFirst(), betweenDenials),
                 Collections.min(List.of(age, limits.polling().getLast())));

@@ -441,7 +441,8 @@ public final class PaymentBooks {
 
     /** The amount that is reserved by open refunds which were never sent. Needs all refunds loaded. */
     public long unsentMinor() {
-        return openRefunds().filter(refund -> !refund.sent())
+        return openRefunds()
+                .filter(refund -> !refund.sent())
                 .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
                 .sum();
     }
@@ -482,11 +483,15 @@ public final class PaymentBooks {
      */
     private boolean lacksProof(Outflow outflow) {
         OutflowStatus status = outflow.status();
-        return (outflow.isConfirmed() || isBooked(outflow)) && (status.hasContradictingHint() || status.proven() == null);
+        return (outflow.isConfirmed() || isBooked(outflow))
+                && (status.hasContradictingHint() || status.proven() == null);
     }
 
     private long takenFromBalance(Predicate<Outflow> which) {
-        return sum(which) + openRefunds().mapToLong(refund -> remainingReservation(refund, which)).sum();
+        return sum(which)
+                + openRefunds()
+                        .mapToLong(refund -> remainingReservation(refund, which))
+                        .sum();
     }
 
     // The part of the refund's amount that its own outflows do not cover. Money that was paid outside and assigned to
@@ -521,7 +526,8 @@ public final class PaymentBooks {
 
     /** The part of a provider's refunded total that no outflow and no open send explains. */
     public long unexplainedMinor(long totalMinor) {
-        long sends = openRefunds().filter(Refund::sent)
+        long sends = openRefunds()
+                .filter(Refund::sent)
                 .mapToLong(refund -> remainingReservation(refund, Outflow::counts))
                 .sum();
         return Math.max(

@@ -98,7 +98,8 @@ public record RefundFacts(
     }
 
     private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
-        return Stream.concat(sends.map(Call::begunAt), Stream.ofNullable(doubt()).map(FailoverDoubt::until))
+        return Stream.concat(
+                        sends.map(Call::begunAt), Stream.ofNullable(doubt()).map(FailoverDoubt::until))
                 .max(Comparator.naturalOrder());
     }
 

@@ -15,10 +15,10 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.Decision.Complete;
-import dev.refundfence.rules.Decision.Fail;
-import dev.refundfence.rules.Decision.Reschedule;
-import dev.refundfence.rules.Decision.ManualReview;
 import dev.refundfence.rules.Decision.Explanation;
+import dev.refundfence.rules.Decision.Fail;
+import dev.refundfence.rules.Decision.ManualReview;
+import dev.refundfence.rules.Decision.Reschedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -267,7 +267,9 @@ public final class RefundPolicy {
         Duration grace =
                 reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
         // Operators accept lost webhooks once for all refunds, so no single refund goes to review for them.
-        if (reason != StopReason.WEBHOOK_GAP && !timeLeft(wait).plus(grace).isPositive() && !isFirstStopForNewCause(reason, wait)) {
+        if (reason != StopReason.WEBHOOK_GAP
+                && !timeLeft(wait).plus(grace).isPositive()
+                && !isFirstStopForNewCause(reason, wait)) {
             return giveUp(wait, why);
         }
         int tries = facts.stoppedCalls().size();

@@ -64,7 +64,8 @@ public record SendFacts(
      * @param read what the provider has just shown; {@link PaymentRead#NOT_READ} if it was not asked, or the payment has
      *     changed since
      */
-    public record Payment(PaymentBooks books, boolean disputed, RefundWithoutPayment refundWithoutPayment, PaymentRead read) {}
+    public record Payment(
+            PaymentBooks books, boolean disputed, RefundWithoutPayment refundWithoutPayment, PaymentRead read) {}
 
     /** Whether the provider has reported a refund without naming its payment, so that it may be of this payment. */
     public enum RefundWithoutPayment {

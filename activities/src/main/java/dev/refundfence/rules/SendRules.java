@@ -34,9 +34,9 @@ import static dev.refundfence.provider.StopReason.WRONG_ACCOUNT;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentRead.Described;
 import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
-import dev.refundfence.provider.PaymentRead.Described;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
@@ -395,7 +395,8 @@ public final class SendRules {
 
     private boolean hasOwnTransfer() {
         return books.awaitedOutflows().stream()
-                .anyMatch(other -> other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
+                .anyMatch(other ->
+                        other.kind() == Outflow.Kind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
     }
 
     // An unconfirmed report may be false, or about one of our own refunds. So wait for its look-up before a review.
@@ -430,7 +431,8 @@ public final class SendRules {
         Suspects suspects = books.suspects(refund);
         return Stream.concat(
                         suspects.outflowsBlockingSend().reversed().stream().map(Outflow::describe),
-                        suspects.refundsBlockingSend().reversed().stream().map(other -> "refund " + other.operationKey()))
+                        suspects.refundsBlockingSend().reversed().stream()
+                                .map(other -> "refund " + other.operationKey()))
                 .findFirst()
                 .map(suspect -> suspect + " may have paid the same debt")
                 .orElse(null);
@@ -476,7 +478,9 @@ public final class SendRules {
     }
 
     private boolean isListTooShort() {
-        return read().total() == null && read().coverage() == RefundCoverage.UNEXPLAINED && !isOverruled(REFUNDS_UNEXPLAINED);
+        return read().total() == null
+                && read().coverage() == RefundCoverage.UNEXPLAINED
+                && !isOverruled(REFUNDS_UNEXPLAINED);
     }
 
     private @Nullable String capturedMore() {

@@ -31,7 +31,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
                         || (books.isBooked(outflow) && outflow.isPending())
                         || books.countedMinor(outflow) == refund.amountMinor()
                         || outflow.mayContain(refund.amountMinor())
-                        || books.outflowsOf(refund).stream().anyMatch(own -> books.countedMinor(own) == books.countedMinor(outflow))
+                        || books.outflowsOf(refund).stream()
+                                .anyMatch(own -> books.countedMinor(own) == books.countedMinor(outflow))
                         || !outflow.predates(firstAsked))
                 .toList();
     }
@@ -50,7 +51,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
     public List<Outflow> outflowsBlockingTransfer() {
         Stream<Outflow> dismissed = books.outflows().stream().filter(Outflow::isDismissedAgainstProof);
         return Stream.concat(
-                        dismissed, books.nonPlainOutflows().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
+                        dismissed,
+                        books.nonPlainOutflows().filter(outflow -> outflow.isConfirmed() && !outflow.isHistory()))
                 .filter(outflow -> !isAlsoOwed(outflow))
                 .toList();
     }
@@ -76,7 +78,9 @@ public record Suspects(PaymentBooks books, Refund refund) {
 
     /** The outflows that operators have dismissed, although the provider last showed them as paid or pending. */
     public List<Outflow> dismissedOutflows() {
-        return outflowsBlockingTransfer().stream().filter(Outflow::isDismissedAgainstProof).toList();
+        return outflowsBlockingTransfer().stream()
+                .filter(Outflow::isDismissedAgainstProof)
+                .toList();
     }
 
     /** The other open or paid refunds that may be for the same debt: later ones, and any if either is an operator's. */
@@ -91,7 +95,8 @@ public record Suspects(PaymentBooks books, Refund refund) {
     /** The confirmed outflows that operators may name when they decide that this refund was already paid. */
     public List<Outflow> candidatePayouts() {
         return Stream.concat(
-                        outflowsBlockingTransfer().stream(), possibleDuplicates().stream().flatMap(later -> books.outflowsOf(later).stream()))
+                        outflowsBlockingTransfer().stream(),
+                        possibleDuplicates().stream().flatMap(later -> books.outflowsOf(later).stream()))
                 .filter(outflow -> outflow.isConfirmed() && !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .distinct()
                 .toList();
@@ -152,8 +157,9 @@ public record Suspects(PaymentBooks books, Refund refund) {
     }
 
     private boolean stopsSend(Refund other) {
-        boolean mayBePaid =
-                other.sent() || other.isReportedAsPaid() || !books.outflowsOf(other).isEmpty();
+        boolean mayBePaid = other.sent()
+                || other.isReportedAsPaid()
+                || !books.outflowsOf(other).isEmpty();
         if (!refund.byOperator()) {
             // This is the caller's refund. An operator's refund stops it if that is newer, has the same amount, or had
             // not succeeded when the caller asked, so that the caller cannot have known of it.

@@ -18,8 +18,8 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.batch.BatchLine;
@@ -113,8 +113,7 @@ class BatchCheckTest {
                         shop.start(id, CALLER),
                         shop.start(id, Actor.caller(new Caller("kiosk"))),
                         shop.batches.start(id, BOB, "another digest")))
-                .extracting(
-                        answer -> ((Batches.Answer.Refused) answer).reason().word())
+                .extracting(answer -> ((Batches.Answer.Refused) answer).reason().word())
                 .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_differs");
         shop.runAndSend();
         assertThat(shop.sends()).isZero();
@@ -208,8 +207,8 @@ class BatchCheckTest {
 
     @Test
     void money_that_leaves_elsewhere_between_the_upload_and_the_acceptance_stops_the_line() {
-        shop.store.paymentIntake.register(
-                new Payment(SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
+        shop.store.paymentIntake.register(new Payment(
+                SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
         long id = shop.approved(tickets(1));
         refundInDashboard("debit-1", 500);
 
@@ -258,8 +257,8 @@ class BatchCheckTest {
         String moved = shop.store.payment();
         long id = shop.approved(List.of(line("rest", shrunk, null), line("moved", moved, 100L)));
         shop.store.accepted(shrunk);
-        shop.store.paymentIntake.correct(
-                new Payment(SHOP, moved, new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-other"), new Money(10_000, "EUR")));
+        shop.store.paymentIntake.correct(new Payment(
+                SHOP, moved, new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-other"), new Money(10_000, "EUR")));
 
         shop.runAndSend();
 

@@ -74,7 +74,8 @@ final class BatchFixture implements AutoCloseable {
 
     BatchFixture() {
         sendTo(provider, CONTRACT);
-        controls.change(LEDGER, new Change(null, 1_000_000.0, null), new AuditInfo("ann", "no test waits for the rate limit"));
+        controls.change(
+                LEDGER, new Change(null, 1_000_000.0, null), new AuditInfo("ann", "no test waits for the rate limit"));
     }
 
     /** Later sends go to this provider, which lists a payment's refunds as the ledger does. */
@@ -113,7 +114,10 @@ final class BatchFixture implements AutoCloseable {
     /** A line that carries its payment of 100.00 EUR. */
     static BatchLine.Request carrying(String key, String paymentId, String providerPaymentId, Long minor) {
         var payment = new ValidPaymentRequest(
-                SHOP, paymentId, new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId), new Money(10_000, "EUR"));
+                SHOP,
+                paymentId,
+                new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId),
+                new Money(10_000, "EUR"));
         return new BatchLine.Request(new OperationKey(key), paymentId, minor, "EUR", payment, "festival", Map.of());
     }
 

@@ -16,7 +16,6 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -25,6 +24,7 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.batch.BatchLine;
 import dev.refundfence.store.batch.LineResult;
@@ -124,7 +124,8 @@ class BatchProviderKindsTest {
         BatchLine.Request all = carrying("all", "order-1", ACCOUNT, null);
         long id = shop.approved(List.of(all));
         new Registrations(shop.store.transactions, shop.providers)
-                .register(new ValidPaymentRequest(SHOP, "order-1", all.payment().providerRef(), new Money(25_000, "EUR")));
+                .register(new ValidPaymentRequest(
+                        SHOP, "order-1", all.payment().providerRef(), new Money(25_000, "EUR")));
 
         shop.runAndSend();
         shop.approved(List.of(line("all", "order-1", null)));

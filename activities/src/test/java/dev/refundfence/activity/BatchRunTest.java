@@ -17,12 +17,12 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.InMemoryBindingStore;

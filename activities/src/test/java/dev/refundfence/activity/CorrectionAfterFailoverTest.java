@@ -42,7 +42,8 @@ class CorrectionAfterFailoverTest extends PaymentWithAPast {
     }
 
     private void correct() {
-        assertThat(registrations.correct(payment(id, euros(10_000)))).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(registrations.correct(payment(id, euros(10_000))))
+                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
     }
 
     private void assertIsSentOnlyAfterAReview(long job) {

@@ -4,13 +4,13 @@ import static dev.refundfence.refund.RefusalCode.PAYMENT_CONFLICT;
 import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;

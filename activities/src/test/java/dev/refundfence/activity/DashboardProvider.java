@@ -1,18 +1,18 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
-import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.store.StoreFixture;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,8 +24,8 @@ import java.util.UUID;
 
 /** A provider with one payment and a dashboard. It honours keys but checks no balance, so that every refund too many shows. */
 class DashboardProvider implements ProviderGateway {
-    static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(
-            new LookupPromise(List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1));
+    static final ProviderContract CONTRACT = StoreFixture.CONTRACT.with(new LookupPromise(
+            List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1));
 
     /** How much a report says. */
     enum Form {

@@ -41,7 +41,13 @@ class HalfAnswersTest extends ReadablePayment {
     void a_total_above_the_list_counts_until_operators_dismiss_it() {
         var total = new PaymentHint(List.of(provider.name), new Money(2_000, "EUR"));
         answer = new PaymentRead.Described(
-                new Money(OnePayment.CAPTURED, "EUR"), null, false, PaymentRead.RefundCoverage.UNEXPLAINED, total, null, PaymentRead.Split.NONE);
+                new Money(OnePayment.CAPTURED, "EUR"),
+                null,
+                false,
+                PaymentRead.RefundCoverage.UNEXPLAINED,
+                total,
+                null,
+                PaymentRead.Split.NONE);
         turn(books.accept(1_000));
         assertThat(books.entries()).containsExactly("reported 2000");
 
@@ -57,7 +63,8 @@ class HalfAnswersTest extends ReadablePayment {
         books.show(dispute(Dispute.Status.WON));
         long job = books.accept(2_000);
 
-        books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST), Duration.ofHours(1));
+        books.inbox.storeDisputeFromPaymentRead(
+                StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.LOST), Duration.ofHours(1));
 
         assertThat(books.balance().outsideMinor()).isZero();
         disputes = List.of(dispute(Dispute.Status.WON));

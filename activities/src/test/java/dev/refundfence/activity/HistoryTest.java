@@ -5,13 +5,13 @@ import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.DashboardProvider.Refund;
-import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.Together;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.review.Proposal;
@@ -292,7 +292,8 @@ class HistoryTest extends PaymentWithAPast {
     @Test
     void another_payments_refund_or_key_is_refused() {
         isReadable = false;
-        registrations.register(new ValidPaymentRequest(SHOP, key("other"), at(key("other")), euros(10_000), List.of(whole)));
+        registrations.register(
+                new ValidPaymentRequest(SHOP, key("other"), at(key("other")), euros(10_000), List.of(whole)));
 
         assertIsInvalid("a refund of another payment", new EarlierRefund(3_000, null, old.id, null));
         assertIsInvalid("each key has one payment", new EarlierRefund(3_000, null, null, key("old")));
@@ -355,7 +356,9 @@ class HistoryTest extends PaymentWithAPast {
         assertThat(answers)
                 .filteredOn(RegisterAnswer.Registered.class::isInstance)
                 .hasSize(1);
-        assertThat(answers).filteredOn(RegisterAnswer.AlreadyRegistered.class::isInstance).hasSize(3);
+        assertThat(answers)
+                .filteredOn(RegisterAnswer.AlreadyRegistered.class::isInstance)
+                .hasSize(3);
         assertThat(books.balance().refundableMinor()).isEqualTo(7_000);
     }
 

@@ -4,8 +4,8 @@ import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.review.Subject;

@@ -3,13 +3,13 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.Resolution;

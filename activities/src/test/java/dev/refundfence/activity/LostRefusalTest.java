@@ -5,12 +5,12 @@ import static dev.refundfence.store.StoreFixture.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.inbox.EvidenceInbox;
 import dev.refundfence.store.job.Claims;

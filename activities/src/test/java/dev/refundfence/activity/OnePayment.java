@@ -77,7 +77,8 @@ final class OnePayment {
 
     OnePayment register() {
         new PaymentIntake(transactions)
-                .register(new Payment(SHOP, name, new Payment.ProviderRef(LEDGER, name, name), new Money(CAPTURED, "EUR")));
+                .register(new Payment(
+                        SHOP, name, new Payment.ProviderRef(LEDGER, name, name), new Money(CAPTURED, "EUR")));
         return this;
     }
 

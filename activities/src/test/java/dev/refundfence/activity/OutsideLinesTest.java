@@ -45,8 +45,8 @@ class OutsideLinesTest {
     @Test
     void a_line_that_names_the_wrong_payment_and_amount_is_corrected_by_the_look_up() {
         books.register();
-        store.paymentIntake.register(
-                new Payment(SHOP, "wrong", new Payment.ProviderRef(LEDGER, provider.name, "wrong"), new Money(900, "EUR")));
+        store.paymentIntake.register(new Payment(
+                SHOP, "wrong", new Payment.ProviderRef(LEDGER, provider.name, "wrong"), new Money(900, "EUR")));
         books.importLine(new ReportedRefund(
                 provider.make(null, 3_000).id, List.of("wrong"), new Money(30, "EUR"), Status.SUCCEEDED));
 
@@ -61,8 +61,8 @@ class OutsideLinesTest {
     void a_later_file_corrects_an_unknown_payment_but_takes_nothing_off_a_known_one() {
         String id = provider.make(null, 3_000).id;
         books.register().importLine(line(id, "unknown", "charge-unknown"));
-        store.paymentIntake.register(
-                new Payment(SHOP, "second", new Payment.ProviderRef(LEDGER, provider.name, "second"), new Money(9_000, "EUR")));
+        store.paymentIntake.register(new Payment(
+                SHOP, "second", new Payment.ProviderRef(LEDGER, provider.name, "second"), new Money(9_000, "EUR")));
 
         books.importLine(line(id, provider.name));
         assertThat(books.entries()).containsExactly("reported 3000");

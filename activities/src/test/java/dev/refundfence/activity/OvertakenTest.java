@@ -53,7 +53,8 @@ class OvertakenTest extends ReadablePayment {
         readsAfter(2);
         tell(Dispute.Status.OPEN, 0);
 
-        books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
+        books.inbox.storeDisputeFromPaymentRead(
+                StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
 
         assertThat(books.balance().disputed()).isTrue();
     }
@@ -77,7 +78,8 @@ class OvertakenTest extends ReadablePayment {
         readsAfter(2);
         confirm(Outflow.Kind.DISPUTE);
 
-        books.inbox.storeDisputeFromPaymentRead(StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
+        books.inbox.storeDisputeFromPaymentRead(
+                StoreFixture.LEDGER, provider.name, dispute(Dispute.Status.WON), Duration.ofHours(1));
 
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
     }

@@ -3,7 +3,6 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
@@ -14,6 +13,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.ProviderControls;

@@ -9,19 +9,19 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.Reports;
 import dev.refundfence.store.StoreFixture;
@@ -66,7 +66,8 @@ abstract class PaymentWithAPast {
     final DashboardProvider provider = new DashboardProvider(id) {
         @Override
         public ProviderContract contract() {
-            ProviderContract contract = CONTRACT.with(new ProviderContract.Capabilities(true, true, Map.of(), isReadable))
+            ProviderContract contract = CONTRACT.with(
+                            new ProviderContract.Capabilities(true, true, Map.of(), isReadable))
                     .with(new ProviderContract.HttpLimits(Duration.ofSeconds(1), Duration.ofSeconds(1), 10_000));
             return isReadable ? contract : contract.with(ProviderContract.LookupPromise.NONE);
         }

@@ -82,7 +82,8 @@ class PersonalContentTest {
         payments.forEach(payment -> assertThat(erase(payment)).isInstanceOf(Answer.Erased.class));
 
         assertThat(columnsWithTheName()).isEmpty();
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
         Map<String, List<Object>> after = columns();
         assertThat(before.keySet())
                 .filteredOn(column -> !OF_A_PAYMENT.contains(column)
@@ -338,7 +339,10 @@ class PersonalContentTest {
     private static ValidRefundRequest request(String payment, long minor) {
         ValidRefundRequest plain = StoreFixture.request(payment, minor);
         return new ValidRefundRequest(
-                plain.key(), payment, plain.amount(), new ValidRefundRequest.Extras(NAME, Map.of("customer", NAME), false));
+                plain.key(),
+                payment,
+                plain.amount(),
+                new ValidRefundRequest.Extras(NAME, Map.of("customer", NAME), false));
     }
 
     private static BatchLine.Request line(String key, String payment) {

@@ -4,8 +4,8 @@ import static dev.refundfence.store.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -15,7 +15,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.review.Proposal;
@@ -123,7 +123,8 @@ abstract class ReadablePayment {
                 return found;
             }
             ProviderEvent told = found.reports().getFirst();
-            var reply = new Reply("found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind), null);
+            var reply =
+                    new Reply("found", null, "{}", null, null, new PaymentHint(List.of(name), totalSeenByFind), null);
             return ProviderResult.found(
                     id, new ProviderEvent(told.id(), told.refundRef(), told.outcomeFor(), reply, told.refund()));
         }

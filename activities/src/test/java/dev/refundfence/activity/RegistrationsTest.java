@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.query.RefundQueries;

@@ -2,9 +2,9 @@ package dev.refundfence.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RequestSigner;
 import java.util.List;

@@ -297,8 +297,8 @@ class SameDebtTest extends ReadablePayment {
     void a_transfer_is_refused_if_the_read_shows_a_won_dispute_as_open_again() {
         long job = failed();
         books.inbox.store(books.source(), dispute(Dispute.Status.WON));
-        answer =
-                new PaymentRead.Described(new Money(OnePayment.CAPTURED, "EUR"), null, true, PaymentRead.RefundCoverage.EXPLAINED);
+        answer = new PaymentRead.Described(
+                new Money(OnePayment.CAPTURED, "EUR"), null, true, PaymentRead.RefundCoverage.EXPLAINED);
 
         assertTransferIsRefused(job, Obstacle.PAYMENT_DISPUTED);
     }

@@ -1,6 +1,5 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
@@ -10,6 +9,7 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
 import dev.refundfence.store.StoreFixture;
 import java.util.List;

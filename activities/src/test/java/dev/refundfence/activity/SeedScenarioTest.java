@@ -72,7 +72,8 @@ class SeedScenarioTest {
         assertThat(store.rows.bookings(fence.jobId())).isEqualTo(1);
         assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isEqualTo(1_500);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isZero();
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
         assertThat(store.rows.observations(fence.jobId())).containsExactly(heard);
     }
 

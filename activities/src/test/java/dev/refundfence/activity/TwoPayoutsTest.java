@@ -250,7 +250,10 @@ class TwoPayoutsTest extends ReadablePayment {
         String other = "other-" + provider.name;
         new PaymentIntake(books.transactions)
                 .register(new Payment(
-                        StoreFixture.SHOP, other, new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, other), THIRTY));
+                        StoreFixture.SHOP,
+                        other,
+                        new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, other),
+                        THIRTY));
         apply(job, Resolution.CONFIRM_SUCCEEDED, Details.booking(other, null));
 
         var told = new ReportedRefund(other, List.of(other), new Money(2_000, "EUR"), Status.SUCCEEDED);

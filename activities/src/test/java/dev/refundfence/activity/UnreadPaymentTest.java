@@ -3,7 +3,6 @@ package dev.refundfence.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
@@ -12,6 +11,7 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.payment.Payment;

@@ -5,9 +5,9 @@ import static dev.refundfence.core.NextAction.SEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;

@@ -137,7 +137,10 @@ class WrongLinesTest extends ReadablePayment {
 
     private void register(String payment) {
         store.paymentIntake.register(new Payment(
-                SHOP, payment, new Payment.ProviderRef(LEDGER, provider.name, payment), new Money(OnePayment.CAPTURED, "EUR")));
+                SHOP,
+                payment,
+                new Payment.ProviderRef(LEDGER, provider.name, payment),
+                new Money(OnePayment.CAPTURED, "EUR")));
     }
 
     /** What stops the payment's sends until a call, which is due, has answered: the kinds of its outflows, and a read. */

@@ -2,11 +2,11 @@ package dev.refundfence.contracts;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.Resend;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -101,7 +101,8 @@ class ArchetypePropertyTest {
                 case Decision.Complete complete -> assertThat(movements).isEqualTo(1);
                 case Decision.Fail refusal ->
                     assertThat(provider.isStillMoved()).isFalse();
-                case Decision.ManualReview review -> assertThat(review.why().text()).isNotEmpty();
+                case Decision.ManualReview review ->
+                    assertThat(review.why().text()).isNotEmpty();
                 case Reschedule next -> fail("not the end: " + next);
             }
         }

@@ -89,7 +89,8 @@ final class RandomProvider {
         arrivals(now);
         if (!made.isEmpty() && random.nextInt(4) == 0) {
             Made refund = made.get(random.nextInt(made.size()));
-            events.add(History.observation(status(refund, now), contract.capabilities().webhookIsProof()));
+            events.add(History.observation(
+                    status(refund, now), contract.capabilities().webhookIsProof()));
         }
         if (random.nextInt(8) == 0) {
             events.add(falseHint());

@@ -72,6 +72,10 @@ public final class ClaimFacts {
                 null,
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
                 new SendFacts.Refund(1, history, false, false, false, Set.of(), false),
-                new SendFacts.Payment(books, false, SendFacts.RefundWithoutPayment.NONE, new PaymentRead.Described(captured, total))));
+                new SendFacts.Payment(
+                        books,
+                        false,
+                        SendFacts.RefundWithoutPayment.NONE,
+                        new PaymentRead.Described(captured, total))));
     }
 }

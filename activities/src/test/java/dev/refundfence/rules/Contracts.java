@@ -2,13 +2,13 @@ package dev.refundfence.rules;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,8 @@ public final class Contracts {
     static final Duration PENDING_FOR = Duration.ofDays(7);
     static final List<Duration> POLLING = List.of(Duration.ofMinutes(1), Duration.ofMinutes(5), Duration.ofHours(1));
 
-    static final LookupPromise LOOKUP = new LookupPromise(List.of(LookupWay.MERCHANT_REFERENCE), VISIBILITY, 2, SPAN, 3);
+    static final LookupPromise LOOKUP =
+            new LookupPromise(List.of(LookupWay.MERCHANT_REFERENCE), VISIBILITY, 2, SPAN, 3);
     static final TimeLimits TIME_LIMITS = new TimeLimits(IN_FLIGHT, POLLING, PENDING_FOR, UNKNOWN_FOR);
     static final HttpLimits WIRE = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 10);
 

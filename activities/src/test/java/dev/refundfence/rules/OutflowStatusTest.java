@@ -12,13 +12,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,8 @@ class OutflowStatusTest {
     /** Two denials refute, 30 seconds apart and from 5 seconds after the hint. A doubt may last a day. */
     private static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER),
-            new LookupPromise(List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
+            new LookupPromise(
+                    List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
             new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofSeconds(5), Duration.ofHours(1)),
@@ -112,9 +113,12 @@ class OutflowStatusTest {
         assertThat(doubted.needsLookUp()).isTrue();
         assertThat(doubted.afterFound(PENDING, true, CONTRACT, START).proven()).isEqualTo(PENDING);
         assertThat(doubted.afterFound(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
-        assertThat(doubted.afterProof(SUCCEEDED, false, true, START).hasContradictingHint()).isTrue();
-        assertThat(doubted.afterUnansweredLookUp(CONTRACT, NEXT_DAY).isOverdue()).isTrue();
-        assertThat(doubted.afterUnansweredLookUp(ProviderContract.NO_GUARANTEES, NEXT_DAY)).isEqualTo(PAID);
+        assertThat(doubted.afterProof(SUCCEEDED, false, true, START).hasContradictingHint())
+                .isTrue();
+        assertThat(doubted.afterUnansweredLookUp(CONTRACT, NEXT_DAY).isOverdue())
+                .isTrue();
+        assertThat(doubted.afterUnansweredLookUp(ProviderContract.NO_GUARANTEES, NEXT_DAY))
+                .isEqualTo(PAID);
     }
 
     @Test
@@ -167,8 +171,10 @@ class OutflowStatusTest {
     void only_a_look_up_that_began_after_a_reported_change_answers_it() {
         OutflowStatus changed = PAID.afterHint(UNKNOWN, false, true, START);
 
-        assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookUp()).isTrue();
-        assertThat(changed.afterFound(UNKNOWN, true, CONTRACT, START).needsLookUp()).isTrue();
+        assertThat(changed.afterProof(SUCCEEDED, false, true, START).needsLookUp())
+                .isTrue();
+        assertThat(changed.afterFound(UNKNOWN, true, CONTRACT, START).needsLookUp())
+                .isTrue();
         assertThat(changed.afterFound(SUCCEEDED, true, CONTRACT, START)).isEqualTo(PAID);
     }
 
@@ -223,14 +229,17 @@ class OutflowStatusTest {
                         .afterNotARefund(false, START)
                         .state())
                 .isEqualTo(CONFIRMED);
-        assertThat(NONE.afterOperatorDecision(CONFIRMED).afterNotARefund(false, START).state()).isEqualTo(CONFIRMED);
+        assertThat(NONE.afterOperatorDecision(CONFIRMED)
+                        .afterNotARefund(false, START)
+                        .state())
+                .isEqualTo(CONFIRMED);
     }
 
     @Test
     void an_id_that_operators_have_booked_is_a_case_if_the_provider_denies_it_but_not_if_it_is_silent() {
         OutflowStatus booked = NONE.afterOperatorBooking(START);
-        OutflowStatus denied =
-                booked.afterNotFound(true, CONTRACT, START.plusSeconds(5)).afterNotFound(true, CONTRACT, START.plusSeconds(35));
+        OutflowStatus denied = booked.afterNotFound(true, CONTRACT, START.plusSeconds(5))
+                .afterNotFound(true, CONTRACT, START.plusSeconds(35));
 
         assertThat(denied.state()).isEqualTo(CONFIRMED);
         assertThat(denied.isOverdue()).isTrue();
@@ -246,7 +255,8 @@ class OutflowStatusTest {
     }
 
     private static OutflowStatus shownTwice(OutflowStatus status) {
-        return status.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5)).afterFound(SUCCEEDED, true, CONTRACT, NEXT_DAY);
+        return status.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
+                .afterFound(SUCCEEDED, true, CONTRACT, NEXT_DAY);
     }
 
     /** Every status that hints, proofs, silence and operators can lead to, at a provider whose failures are final. */
@@ -257,7 +267,10 @@ class OutflowStatusTest {
             OutflowStatus status = open.remove();
             if (seen.add(status)) {
                 open.addAll(withoutProof(status));
-                open.addAll(List.of(status.afterOperatorDecision(CONFIRMED), status.afterOperatorDecision(REVERSED), status.afterOperatorBooking(START)));
+                open.addAll(List.of(
+                        status.afterOperatorDecision(CONFIRMED),
+                        status.afterOperatorDecision(REVERSED),
+                        status.afterOperatorBooking(START)));
                 for (Status shown : Status.values()) {
                     open.add(status.afterProof(shown, false, true, START));
                     open.add(status.afterFound(shown, true, CONTRACT, START));

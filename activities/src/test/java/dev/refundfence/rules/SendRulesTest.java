@@ -65,7 +65,8 @@ class SendRulesTest {
             """)
     void first_rule_that_applies_decides(String known, StopReason reason, HoldReason hold) {
         List<String> facts = List.of(known.split(", "));
-        SendFacts send = facts(facts, new PaymentRead.Described(captured(facts), null, false, RefundCoverage.EXPLAINED), Set.of());
+        SendFacts send = facts(
+                facts, new PaymentRead.Described(captured(facts), null, false, RefundCoverage.EXPLAINED), Set.of());
 
         Refused refusal = SendRules.findStop(send);
 
@@ -98,8 +99,9 @@ class SendRulesTest {
                 false,
                 null,
                 null);
-        RefundFacts sentBefore =
-                facts(List.of("old key"), PaymentRead.NOT_READ, Set.of()).refund().history();
+        RefundFacts sentBefore = facts(List.of("old key"), PaymentRead.NOT_READ, Set.of())
+                .refund()
+                .history();
 
         assertThat(SendRules.findHold(books(List.of()).with(inFlight), REFUND, sentBefore, false, true))
                 .isEqualTo(HoldReason.TURN);
@@ -177,7 +179,8 @@ class SendRulesTest {
                 facts.contains("paused") ? "dispute_lost" : null,
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
                 new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled, false),
-                new SendFacts.Payment(books(facts), facts.contains("disputed"), SendFacts.RefundWithoutPayment.NONE, read));
+                new SendFacts.Payment(
+                        books(facts), facts.contains("disputed"), SendFacts.RefundWithoutPayment.NONE, read));
     }
 
     private static Money captured(List<String> facts) {

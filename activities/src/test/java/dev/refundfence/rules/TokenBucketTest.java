@@ -30,6 +30,7 @@ class TokenBucketTest {
     void a_debt_from_a_very_low_limit_does_not_outlast_raising_the_limit() {
         Instant paidUntil = TokenBucket.restore(0.001, NOW, NOW).minus(2).permitsUsedUntil(NOW);
 
-        assertThat(TokenBucket.restore(25, paidUntil, NOW).permitsUsedUntil(NOW)).isEqualTo(NOW.plusSeconds(10));
+        assertThat(TokenBucket.restore(25, paidUntil, NOW).permitsUsedUntil(NOW))
+                .isEqualTo(NOW.plusSeconds(10));
     }
 }

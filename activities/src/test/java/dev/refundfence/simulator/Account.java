@@ -1,12 +1,12 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProviderWithoutKeys;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeProviderWithoutKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;

@@ -18,14 +18,14 @@ import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.ProposalDetails;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.ReviewState;
+import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Subject;
 import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.store.settlement.SettlementFile;
@@ -47,7 +47,8 @@ final class Desk {
     static final String SECOND = "bob";
 
     private static final OperatorPermissions STAFF = StoreFixture.staff(
-            Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)), Product.THRESHOLDS);
+            Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)),
+            Product.THRESHOLDS);
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {

@@ -1,7 +1,7 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.fake.FakeProviderWithoutKeys;
 import dev.refundfence.provider.AccountTerms;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -9,7 +9,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.SendContext;
-import dev.refundfence.fake.FakeProviderWithoutKeys;
+import dev.refundfence.provider.SendRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.provider.Json;
 import dev.refundfence.simulator.Provider.Refusal;
 import dev.refundfence.simulator.Provider.Reply;
@@ -8,7 +9,6 @@ import dev.refundfence.simulator.Provider.Webhook;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Status;
 import dev.refundfence.simulator.Truth.Way;
-import dev.refundfence.fake.FakePayPal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -9,12 +9,11 @@ import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.activity.WithoutTemporal;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -22,14 +21,15 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.ValidPaymentRequest;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
@@ -535,7 +535,8 @@ class Product {
         stage.asOwner("UPDATE database_identity SET server = 'the old primary', server_group = NULL");
         seenByWorkflows = seenAtBackUp;
         watch.check();
-        if (watch.adopt(new ProviderControl.AuditInfo(Desk.SECOND, "failover"), true) != FailoverMonitor.State.UNADOPTED) {
+        if (watch.adopt(new ProviderControl.AuditInfo(Desk.SECOND, "failover"), true)
+                != FailoverMonitor.State.UNADOPTED) {
             throw new IllegalStateException("the product has not noticed the failover");
         }
     }

@@ -97,8 +97,8 @@ final class Till {
 
     RegisterAnswer register(String id, String atProvider, Money captured) {
         return new Registrations(transactions, providers)
-                .register(
-                        new ValidPaymentRequest(SHOP, id, new ValidPaymentRequest.ProviderRef(account.name, null, atProvider), captured));
+                .register(new ValidPaymentRequest(
+                        SHOP, id, new ValidPaymentRequest.ProviderRef(account.name, null, atProvider), captured));
     }
 
     /** Registers the payment again, with its history. */

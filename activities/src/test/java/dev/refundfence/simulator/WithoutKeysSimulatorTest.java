@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.fake.FakeProviderWithoutKeys;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.fake.FakeProviderWithoutKeys;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.operations.ConsistencyCheck;
 import dev.refundfence.store.review.Resolution;
@@ -183,7 +183,8 @@ class WithoutKeysSimulatorTest {
                         .account()
                         .timeUntilBatchEnds(sent, Duration.ZERO)
                         .isZero());
-        assertThat(new ConsistencyCheck(till.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(till.transactions).findInconsistencies())
+                .isEmpty();
         return count;
     }
 

@@ -6,12 +6,12 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeEcPay;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.simulator.Line.Fault;
-import dev.refundfence.fake.FakeEcPay;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.evidence.Origin;
@@ -297,8 +297,8 @@ class WithoutKeysTroubleTest extends OnePaymentWithoutKeys {
         var outside =
                 new ReportedRefund("by-hand", List.of(other), new Money(5_000, "TWD"), ReportedRefund.Status.SUCCEEDED);
         till.transactions.write(sql -> {
-            var origin =
-                    new Origin(account.name, till.line.account(), Outflow.Source.LOOKUP, Origin.Grade.LATEST_PROOF, true);
+            var origin = new Origin(
+                    account.name, till.line.account(), Outflow.Source.LOOKUP, Origin.Grade.LATEST_PROOF, true);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.REFUND, "by-hand");
             outflow.applyReport(outside, origin, null);
             return outflow.save();

@@ -178,7 +178,8 @@ enum Operation {
                 .getFirst()
                 .effect();
         return new Question(
-                proposal.jobId(), asked -> asked.resolutions.approve(id, effect, "bob", Resolutions.DecisionMode.SINGLE));
+                proposal.jobId(),
+                asked -> asked.resolutions.approve(id, effect, "bob", Resolutions.DecisionMode.SINGLE));
     }
 
     private static Question proposal(StoreFixture store, Resolution resolution) {

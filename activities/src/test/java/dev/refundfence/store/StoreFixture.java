@@ -1,21 +1,21 @@
 package dev.refundfence.store;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -25,8 +25,8 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.rules.BeginAnswer;
 import dev.refundfence.rules.CallResult;
@@ -55,13 +55,13 @@ import dev.refundfence.store.operations.FailoverMonitor;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.Payments;
+import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
 import dev.refundfence.store.review.Resolutions;
-import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.ReviewState;
+import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Subject;
 import dev.refundfence.store.review.WebhookGaps;
 import java.time.Duration;
@@ -82,7 +82,8 @@ public final class StoreFixture implements AutoCloseable {
     public static final String ACCOUNT = "default";
     public static final ProviderContract CONTRACT = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(24), Resend.REPLAYS_EVERY_ANSWER),
-            new LookupPromise(List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
+            new LookupPromise(
+                    List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3),
             new TimeLimits(
                     Duration.ofHours(1), List.of(Duration.ofSeconds(5)), Duration.ofDays(7), Duration.ofHours(24)),
             new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(3), 50),
@@ -179,7 +180,8 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     /** With fixed roles, by the name in any case. */
-    public static OperatorPermissions staff(Map<String, Set<OperatorPermissions.Role>> roles, Map<String, Long> aloneUpTo) {
+    public static OperatorPermissions staff(
+            Map<String, Set<OperatorPermissions.Role>> roles, Map<String, Long> aloneUpTo) {
         return new OperatorPermissions(
                 name -> roles.entrySet().stream()
                         .filter(entry -> entry.getKey().equalsIgnoreCase(name))

@@ -78,8 +78,8 @@ class LedgerConfiguration implements WebMvcConfigurer {
     Relays relays(LedgerProperties.Validated settings, WebhookEvents events, WebhookSender sender) {
         return new Relays(
                 settings.webhooks().entrySet().stream()
-                        .map(caller ->
-                                new Relay(caller.getKey(), caller.getValue(), events.forCaller(caller.getKey()), sender))
+                        .map(caller -> new Relay(
+                                caller.getKey(), caller.getValue(), events.forCaller(caller.getKey()), sender))
                         .toList(),
                 events::prune);
     }

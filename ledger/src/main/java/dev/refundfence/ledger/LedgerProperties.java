@@ -101,8 +101,10 @@ record LedgerProperties(
         callers.forEach((caller, callerSettings) -> {
             if (callerSettings.webhook() != null && callerSettings.webhook().isSet()) {
                 String key = "ledger.callers." + caller + ".webhook";
-                URI address = parseOrReport(key + ".url", callerSettings.webhook().url(), Webhook::address, errors);
-                byte[] secret = parseOrReport(key + ".secret", callerSettings.webhook().secret(), WebhookSecret::decode, errors);
+                URI address =
+                        parseOrReport(key + ".url", callerSettings.webhook().url(), Webhook::address, errors);
+                byte[] secret = parseOrReport(
+                        key + ".secret", callerSettings.webhook().secret(), WebhookSecret::decode, errors);
                 if (address != null && secret != null) {
                     webhooks.put(caller, Webhook.of(address, secret));
                 }
@@ -112,7 +114,8 @@ record LedgerProperties(
     }
 
     /** Parses the text; if it is invalid, adds a validation error and returns null. */
-    private static <T> @Nullable T parseOrReport(String key, String text, Function<String, T> parser, List<String> errors) {
+    private static <T> @Nullable T parseOrReport(
+            String key, String text, Function<String, T> parser, List<String> errors) {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException invalid) {

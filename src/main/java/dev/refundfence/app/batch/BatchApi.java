@@ -3,8 +3,8 @@ package dev.refundfence.app.batch;
 import dev.refundfence.app.batch.BatchResponse.BatchPage;
 import dev.refundfence.app.batch.BatchResponse.BatchPreview;
 import dev.refundfence.app.batch.BatchResponse.BatchProgress;
-import dev.refundfence.app.batch.BatchResponse.LineResponse;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
+import dev.refundfence.app.batch.BatchResponse.LineResponse;
 import dev.refundfence.core.Worded;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemCode;
@@ -63,7 +63,8 @@ public final class BatchApi {
 
     public BatchPage list(Actor actor, @Nullable String limit, @Nullable String cursor) {
         int size = parseLimit(limit);
-        List<Batch> page = batches.list(actor.caller(), cursor == null ? null : Long.valueOf(parseCursor(cursor)), size);
+        List<Batch> page =
+                batches.list(actor.caller(), cursor == null ? null : Long.valueOf(parseCursor(cursor)), size);
         return new BatchPage(
                 page.stream()
                         .map(batch -> BatchResponse.of(batch, actor.operator() != null, null, null))

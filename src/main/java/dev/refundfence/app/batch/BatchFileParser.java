@@ -1,10 +1,10 @@
 package dev.refundfence.app.batch;
 
 import dev.refundfence.app.text.AmountParser;
-import dev.refundfence.core.Truncate;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
-import dev.refundfence.core.Caller;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
@@ -189,7 +189,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
         String reason = row.optional("reason");
         if (reason != null && reason.length() > RefundRequestValidator.MAX_REASON) {
             throw new InvalidValueException(
-                    LineError.REASON_TOO_LONG, "reason must have at most " + RefundRequestValidator.MAX_REASON + " characters");
+                    LineError.REASON_TOO_LONG,
+                    "reason must have at most " + RefundRequestValidator.MAX_REASON + " characters");
         }
         Map<String, String> metadata = new HashMap<>();
         header.stream()
@@ -236,7 +237,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private static String currency(CsvRow row) throws InvalidValueException {
         String currency = row.text("currency").toUpperCase(Locale.ROOT);
         if (!Money.isCurrency(currency)) {
-            throw new InvalidValueException(LineError.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
+            throw new InvalidValueException(
+                    LineError.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
         }
         return currency;
     }

@@ -85,8 +85,8 @@ public final class BatchFileService {
             }
             try (CsvFile csv = open(upload)) {
                 BatchFileParser lines = new BatchFileParser(csv, new Caller(caller));
-                var file =
-                        new BatchUploads.FileInfo(new Caller(caller), operator, name, lines.header(), "" + csv.delimiter());
+                var file = new BatchUploads.FileInfo(
+                        new Caller(caller), operator, name, lines.header(), "" + csv.delimiter());
                 return uploads.upload(file, lines, sha256);
             }
         }

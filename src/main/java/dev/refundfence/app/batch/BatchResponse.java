@@ -136,7 +136,8 @@ public record BatchResponse(
      * @param items The lines, in the file's order.
      * @param nextCursor The {@code cursor} of the next page. The last page has none.
      */
-    public record LinePage(List<LineResponse> items, @Nullable String nextCursor) {}
+    public record LinePage(
+            List<LineResponse> items, @Nullable String nextCursor) {}
 
     /**
      * A checked line of a batch.
@@ -177,7 +178,8 @@ public record BatchResponse(
 
     static BatchResponse of(
             Batch batch, boolean forOperator, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
-        boolean mayQuoteOperator = batch.pause() == Batch.PauseReason.OPERATOR || batch.state() == Batch.State.CANCELLED;
+        boolean mayQuoteOperator =
+                batch.pause() == Batch.PauseReason.OPERATOR || batch.state() == Batch.State.CANCELLED;
         return new BatchResponse(
                 batch.id(),
                 batch.caller().value(),

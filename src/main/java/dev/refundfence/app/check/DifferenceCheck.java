@@ -43,7 +43,8 @@ public final class DifferenceCheck {
     private final Map<Promise, Finding> findings = new EnumMap<>(Promise.class);
 
     /** {@code captured} is the payment's amount. {@code progress} receives a line of text before each step. */
-    public DifferenceCheck(ProviderGateway gateway, PaymentUnderTest subject, Money captured, Consumer<String> progress) {
+    public DifferenceCheck(
+            ProviderGateway gateway, PaymentUnderTest subject, Money captured, Consumer<String> progress) {
         this.gateway = gateway;
         this.contract = gateway.contract();
         this.subject = subject;
@@ -108,8 +109,8 @@ public final class DifferenceCheck {
                     ? new Money(ProviderCheck.smallestAmountMinor(contract, captured.currency()), captured.currency())
                     : captured;
             progress.accept("refunding " + amount);
-            ProviderOutcome outcome =
-                    gateway.send(ProviderCheck.sendRequest(gateway, subject, amount)).outcome();
+            ProviderOutcome outcome = gateway.send(ProviderCheck.sendRequest(gateway, subject, amount))
+                    .outcome();
             if (outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending) {
                 awaitHigherTotal(before, amount);
             } else {

@@ -6,11 +6,10 @@ import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
 
 import dev.refundfence.app.check.Finding.Promise;
 import dev.refundfence.app.check.Finding.Verdict;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -26,6 +25,7 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
@@ -171,16 +171,26 @@ public final class ProviderCheck {
             return null;
         }
         if (outcome instanceof Unknown) {
-            addFinding(Promise.CREDENTIALS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". Check base-url.");
+            addFinding(
+                    Promise.CREDENTIALS,
+                    NOT_CHECKABLE,
+                    "The refund's result is " + outcome.text() + ". Check base-url.");
             return null;
         }
         addFinding(Promise.CREDENTIALS, KEPT, "Every request that a refund needs was allowed.");
         if (outcome instanceof ProviderOutcome.Mismatch) {
-            addFinding(Promise.AMOUNTS, BROKEN, "We asked for " + send.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT);
+            addFinding(
+                    Promise.AMOUNTS,
+                    BROKEN,
+                    "We asked for " + send.amount() + "; " + outcome.text() + ". " + ADVICE_REPORT);
         } else if (outcome instanceof Declined || outcome instanceof Failed || outcome.namedRefundId() == null) {
-            addFinding(Promise.AMOUNTS, NOT_CHECKABLE, "The refund's result is " + outcome.text() + ". " + ADVICE_OTHER_PAYMENT);
+            addFinding(
+                    Promise.AMOUNTS,
+                    NOT_CHECKABLE,
+                    "The refund's result is " + outcome.text() + ". " + ADVICE_OTHER_PAYMENT);
         } else {
-            addFinding(Promise.AMOUNTS, KEPT, "The reply repeats it. The dashboard must show " + send.amount() + " too.");
+            addFinding(
+                    Promise.AMOUNTS, KEPT, "The reply repeats it. The dashboard must show " + send.amount() + " too.");
             return outcome.namedRefundId();
         }
         return null;
@@ -234,13 +244,19 @@ public final class ProviderCheck {
         String id = droppedOutcome.namedRefundId();
         Optional<LookupWay> way = contract.lookup().bestWay(false);
         if (id == null) {
-            addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "The second refund's result is " + droppedOutcome.text() + ". Try again.");
+            addFinding(
+                    Promise.LOST_REPLY,
+                    NOT_CHECKABLE,
+                    "The second refund's result is " + droppedOutcome.text() + ". Try again.");
         } else if (way.isPresent()) {
             pollUntilVisible(send, way.get(), id, sentAt);
         } else {
             addFinding(Promise.DELAY, NOT_CHECKABLE, "This provider has no look-up.");
             if (!contract.key().resend().isAllowed()) {
-                addFinding(Promise.LOST_REPLY, NOT_CHECKABLE, "Without a look-up or a key, a webhook or a person must tell.");
+                addFinding(
+                        Promise.LOST_REPLY,
+                        NOT_CHECKABLE,
+                        "Without a look-up or a key, a webhook or a person must tell.");
             } else if (id.equals(gateway.send(send).outcome().namedRefundId())) {
                 addFinding(Promise.LOST_REPLY, KEPT, "The resend gave the same refund, " + id + ".");
             } else {
@@ -307,7 +323,10 @@ public final class ProviderCheck {
     private void awaitWebhook(@Nullable WebhookListener listener, SendRequest send, String id)
             throws InterruptedException {
         if (listener == null) {
-            addFinding(Promise.WEBHOOK, NOT_CHECKABLE, "Give --listen PORT, and forward the test webhooks there through a tunnel.");
+            addFinding(
+                    Promise.WEBHOOK,
+                    NOT_CHECKABLE,
+                    "Give --listen PORT, and forward the test webhooks there through a tunnel.");
             return;
         }
         progress.accept("waiting for the first refund's webhook");
@@ -341,7 +360,8 @@ public final class ProviderCheck {
             addFinding(Promise.AMOUNTS, BROKEN, "The webhook says " + reported.text() + ". " + ADVICE_REPORT);
         }
         if (reported instanceof Failed) {
-            addFinding(Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + reported.text() + ". " + ADVICE_OTHER_PAYMENT);
+            addFinding(
+                    Promise.AMOUNTS, NOT_CHECKABLE, "The refund has " + reported.text() + ". " + ADVICE_OTHER_PAYMENT);
         }
         // At a provider without a look-up, only our key in the webhook can identify a refund whose reply was lost.
         if (!contract.lookup().findsWithoutId()

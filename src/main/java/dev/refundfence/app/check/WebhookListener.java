@@ -55,7 +55,8 @@ public final class WebhookListener implements AutoCloseable {
                     reader.read(headers, exchange.getRequestBody().readNBytes(WebhookReader.MAX_BODY_BYTES));
             List<WebhookMessage> messages =
                     message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
-            boolean accepted = messages.stream().allMatch(received::offer) && !(message instanceof WebhookMessage.Rejected);
+            boolean accepted =
+                    messages.stream().allMatch(received::offer) && !(message instanceof WebhookMessage.Rejected);
             byte[] reply =
                     Objects.requireNonNullElse(reader.acknowledgement(), "").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(accepted ? 200 : 503, 0);

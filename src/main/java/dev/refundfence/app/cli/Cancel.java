@@ -2,10 +2,10 @@ package dev.refundfence.app.cli;
 
 import static dev.refundfence.app.cli.ApiClient.encode;
 
-import tools.jackson.databind.JsonNode;
 import dev.refundfence.app.text.TextTables;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** Cancels a refund through the callers' API. It exists because that request must be signed, which curl cannot do. */
 @Command(

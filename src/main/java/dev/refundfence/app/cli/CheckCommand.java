@@ -109,7 +109,8 @@ final class CheckCommand extends PrintingCommand {
         List<Finding> findings;
         if (gateway.contract().looksUpByDifference()) {
             Money amount = captured(gateway);
-            printProgress("This refunds " + (gateway.contract().capabilities().partialRefunds() ? "the smallest amount" : "all") + where);
+            printProgress("This refunds "
+                    + (gateway.contract().capabilities().partialRefunds() ? "the smallest amount" : "all") + where);
             findings = new DifferenceCheck(gateway, subject, amount, step -> printProgress("  " + step)).run();
         } else {
             printProgress("This makes two tiny refunds" + where);
@@ -121,7 +122,9 @@ final class CheckCommand extends PrintingCommand {
                 json(type, findings),
                 () -> findings.forEach(finding -> out().printf(
                                 "%-31s %-14s %s%n",
-                                finding.promise().title(), finding.verdict().word(), TextTables.clean(finding.text()))));
+                                finding.promise().title(),
+                                finding.verdict().word(),
+                                TextTables.clean(finding.text()))));
         boolean failed = findings.stream().anyMatch(finding -> switch (finding.promise()) {
             case AMOUNTS, PREREQUISITES -> finding.verdict() != Finding.Verdict.KEPT;
             default -> finding.verdict() == Finding.Verdict.BROKEN;

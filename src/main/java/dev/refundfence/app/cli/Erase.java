@@ -27,9 +27,7 @@ final class Erase extends PrintingCommand {
     @Override
     public Integer call() {
         JsonNode answer = ApiClient.forOperator()
-                .post(
-                        "/payments/" + encode(caller) + "/" + encode(paymentId) + "/erase",
-                        Map.of("reason", reason));
+                .post("/payments/" + encode(caller) + "/" + encode(paymentId) + "/erase", Map.of("reason", reason));
         return print(
                 answer,
                 () -> out().println(

@@ -38,7 +38,9 @@ final class RestartWorkflow implements Callable<Integer> {
     @Override
     public Integer call() {
         JsonNode answer = ApiClient.forOperator()
-                .post("/refunds/" + encode(callerName()) + "/" + encode(key) + "/restart-workflow", Map.of("reason", reason));
+                .post(
+                        "/refunds/" + encode(callerName()) + "/" + encode(key) + "/restart-workflow",
+                        Map.of("reason", reason));
         PrintWriter out = spec.commandLine().getOut();
         out.println(
                 answer.path("ended").asBoolean()

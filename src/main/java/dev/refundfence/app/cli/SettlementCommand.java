@@ -135,7 +135,8 @@ final class SettlementCommand extends PrintingCommand {
                         "the application stopped storing the file, and none of it counts; run the same command again");
             }
             if (polls % POLLS_PER_PROGRESS_LINE == 0) {
-                printProgress(current.path("state").asString() + ": " + current.path("lines_done").asLong() + " of "
+                printProgress(current.path("state").asString() + ": "
+                        + current.path("lines_done").asLong() + " of "
                         + current.path("content").path("refund_lines").asLong() + " refund lines");
             }
             Thread.sleep(POLL_INTERVAL);

@@ -2,7 +2,6 @@ package dev.refundfence.app.cli;
 
 import static dev.refundfence.app.cli.ApiClient.encode;
 
-import org.springframework.http.HttpMethod;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
@@ -24,6 +23,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
@@ -106,7 +106,11 @@ final class Submit implements Callable<Integer> {
             }
         }
         batch = pollWhile(
-                api, batch, "paying", Submit::progressesUnattended, now -> now.path("lines").asLong() - linesWithOutcome(now, "waiting"));
+                api,
+                batch,
+                "paying",
+                Submit::progressesUnattended,
+                now -> now.path("lines").asLong() - linesWithOutcome(now, "waiting"));
         return reportResult(api, batch);
     }
 
@@ -170,7 +174,8 @@ final class Submit implements Callable<Integer> {
 
     /** Whether the batch still has work that needs no operator's decision. */
     private static boolean progressesUnattended(JsonNode batch) {
-        boolean hasOnlyDecisionsLeft = linesWithOutcome(batch, "waiting") == 0 && linesWithOutcome(batch, "needs_person") > 0;
+        boolean hasOnlyDecisionsLeft =
+                linesWithOutcome(batch, "waiting") == 0 && linesWithOutcome(batch, "needs_person") > 0;
         return (hasState(batch, "running") || hasState(batch, "cancelled"))
                 && !batch.hasNonNull("ended_at")
                 && !hasOnlyDecisionsLeft;
@@ -211,7 +216,8 @@ final class Submit implements Callable<Integer> {
             return;
         }
         print(all + " lines " + meaning + (all > LINES_SHOWN ? "; the first " + LINES_SHOWN + ":" : ":"));
-        for (JsonNode line : api.get("/batches/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + LINES_SHOWN)
+        for (JsonNode line : api.get(
+                        "/batches/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + LINES_SHOWN)
                 .path("items")) {
             print(("  line " + line.path("line") + " "
                             + line.path("operation_key").asString("-") + " "

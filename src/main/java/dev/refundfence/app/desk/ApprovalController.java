@@ -15,9 +15,9 @@ import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Resolutions;
+import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
-import dev.refundfence.store.review.ReviewState;
 import dev.refundfence.store.review.Subject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
@@ -84,7 +84,8 @@ class ApprovalController {
         /** Parses {@link #value}. A malformed text gives the proposal id 0, which does not exist and so is refused. */
         static ShownProposal read(String value) {
             String[] parts = (value + "///").split("/", -1);
-            return new ShownProposal(parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
+            return new ShownProposal(
+                    parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
         }
 
         /** The value of the form's checkbox or hidden field. */

@@ -71,7 +71,8 @@ class AuditLogController {
                 .addAttribute(
                         "older",
                         entries.size() > PAGE_SIZE
-                                ? query.after(entries.get(PAGE_SIZE - 1).cursor()).toUrl(PATH)
+                                ? query.after(entries.get(PAGE_SIZE - 1).cursor())
+                                        .toUrl(PATH)
                                 : null);
         return "audit";
     }

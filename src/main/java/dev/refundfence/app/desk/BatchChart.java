@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param expectedEnd null if no end can be estimated
  */
 record BatchChart(
-        Progress progress, List<ChartPoint> points, @Nullable Instant expectedEnd) {
+        Progress progress,
+        List<ChartPoint> points,
+        @Nullable Instant expectedEnd) {
 
     private static final double WIDTH = 240;
     private static final double HEIGHT = 40;

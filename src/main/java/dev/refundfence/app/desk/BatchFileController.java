@@ -70,7 +70,8 @@ class BatchFileController {
             return BatchPagesController.redirectToBatch(uploaded.batch().id());
         } catch (RefusedFileException refused) {
             Message why = new Message(
-                    Message.translatedSummary(refused.code().word()), Message.toSentence(String.valueOf(refused.getMessage())));
+                    Message.translatedSummary(refused.code().word()),
+                    Message.toSentence(String.valueOf(refused.getMessage())));
             model.addAttribute("caller", caller)
                     .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.prefixedWith(message("batch_upload.refused"))));
             return form(model);
@@ -82,6 +83,7 @@ class BatchFileController {
         Batch batch = batches.find(id)
                 .filter(BatchFileService::hasResult)
                 .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("batch.no_result"));
-        downloads.export(user, "batch-" + id, new ListFilters(Map.of()), response, bytes -> files.writeResult(batch, bytes));
+        downloads.export(
+                user, "batch-" + id, new ListFilters(Map.of()), response, bytes -> files.writeResult(batch, bytes));
     }
 }

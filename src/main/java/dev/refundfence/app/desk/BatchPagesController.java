@@ -170,7 +170,8 @@ class BatchPagesController {
                 .addAttribute("verdicts", LineVerdict.values())
                 .addAttribute("lines", lines)
                 .addAttribute(
-                        "next", lines.size() < PAGE_SIZE ? null : lines.getLast().line());
+                        "next",
+                        lines.size() < PAGE_SIZE ? null : lines.getLast().line());
         return "batch-lines";
     }
 
@@ -183,11 +184,13 @@ class BatchPagesController {
             CurrentUser user,
             RedirectAttributes redirect) {
         if (!repeatsMeant
-                && !reports.lines(find(id).id(), LineVerdict.LOOKS_REPEATED, 0, 1).isEmpty()) {
+                && !reports.lines(find(id).id(), LineVerdict.LOOKS_REPEATED, 0, 1)
+                        .isEmpty()) {
             Notice.flashRefusal(redirect, message("batch.repeats_unconfirmed"));
             return redirectToBatch(id);
         }
-        return showResult(id, batches.start(id, Actor.operator(user.name()), digest), message("batch.approved"), redirect);
+        return showResult(
+                id, batches.start(id, Actor.operator(user.name()), digest), message("batch.approved"), redirect);
     }
 
     @PostMapping("/desk/batch/pause")

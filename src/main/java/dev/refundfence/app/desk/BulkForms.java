@@ -15,11 +15,11 @@ import dev.refundfence.store.outbox.UndeliveredEvents;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.OtherMoney;
 import dev.refundfence.store.review.Resolution;
+import dev.refundfence.store.review.ReviewState;
+import dev.refundfence.store.review.ReviewState.Choice;
 import dev.refundfence.store.review.Reviews;
 import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.Reviews.ProposalSummary;
-import dev.refundfence.store.review.ReviewState;
-import dev.refundfence.store.review.ReviewState.Choice;
 import dev.refundfence.store.review.Subject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -286,7 +286,9 @@ final class BulkForms {
     private List<OpenReview> items(String cause, @Nullable Long batch) {
         return batch == null
                 ? items(cause)
-                : batches.openRefundsByCause(batch, WaitingRefunds.REVIEW_PREFIX + cause, WaitingRefunds.MAX_PER_GROUP).stream()
+                : batches
+                        .openRefundsByCause(batch, WaitingRefunds.REVIEW_PREFIX + cause, WaitingRefunds.MAX_PER_GROUP)
+                        .stream()
                         .flatMap(key -> Stream.ofNullable(work.find(key)))
                         .filter(item -> item.cause().equals(cause))
                         .limit(MAX_ROWS)

@@ -20,7 +20,9 @@ record DayRange(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
         LocalDate from = day(query, "from");
         LocalDate to = day(query, "to");
         ZoneId zone = Objects.requireNonNullElse(query.parse("zone", ZoneId::of, "filter.zone"), usual);
-        return from != null && to != null && from.isAfter(to) ? new DayRange(to, from, zone) : new DayRange(from, to, zone);
+        return from != null && to != null && from.isAfter(to)
+                ? new DayRange(to, from, zone)
+                : new DayRange(from, to, zone);
     }
 
     private static @Nullable LocalDate day(ListFilters query, String name) {

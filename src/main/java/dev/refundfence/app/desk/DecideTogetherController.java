@@ -4,9 +4,9 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.outbox.UndeliveredEvents;
@@ -212,10 +212,13 @@ class DecideTogetherController {
     }
 
     private static List<Long> ids(Form form) {
-        return form.parseSelected(ID).stream().map(id -> Long.valueOf(id.group())).toList();
+        return form.parseSelected(ID).stream()
+                .map(id -> Long.valueOf(id.group()))
+                .toList();
     }
 
-    private static Result result(String caller, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
+    private static Result result(
+            String caller, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
         try {
             ReviewService.Outcome outcome = decision.get();
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());

@@ -89,7 +89,8 @@ class DecisionController {
             CurrentUser user,
             RedirectAttributes redirect) {
         Runnable approve = () -> service.approve(id, effect, user.name());
-        boolean isDone = Notice.runAndReport(approve, message("decide.approved"), message("decide.not_approved"), user, redirect);
+        boolean isDone = Notice.runAndReport(
+                approve, message("decide.approved"), message("decide.not_approved"), user, redirect);
         return "redirect:" + LoginController.safeRedirectTarget(isDone || seen == null ? back : back + "&seen=" + seen);
     }
 

@@ -114,13 +114,15 @@ record DecisionForm(
     }
 
     static void flashSaved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
-        Notice.flashSuccess(redirect, outcome.status().equals("applied") ? message("decide.applied") : message("decide.saved"));
+        Notice.flashSuccess(
+                redirect, outcome.status().equals("applied") ? message("decide.applied") : message("decide.saved"));
     }
 
     static ModelAndView withRefusal(ModelAndView page, ProblemException refused, CurrentUser user) {
         page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
         return page.addObject(
-                Notice.ATTRIBUTE, Notice.refusal(Message.refusal(refused, user).prefixedWith(message("decide.not_saved"))));
+                Notice.ATTRIBUTE,
+                Notice.refusal(Message.refusal(refused, user).prefixedWith(message("decide.not_saved"))));
     }
 
     private String selectedId(String pattern) {

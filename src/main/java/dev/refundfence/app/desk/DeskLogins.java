@@ -3,8 +3,8 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.operator.AuthenticatedOperator;
-import dev.refundfence.app.operator.PasswordAuthenticator;
 import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.app.operator.PasswordAuthenticator;
 import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.operator.SingleSignOn.Grant;
 import dev.refundfence.app.reviews.RequestSecurityChecks;
@@ -162,8 +162,8 @@ final class DeskLogins {
     private void signOnAccepted(HttpServletRequest request, HttpServletResponse response, Authentication account)
             throws IOException {
         OAuth2AuthorizedClient client = clients.loadAuthorizedClient(SingleSignOn.REGISTRATION, account, request);
-        String next =
-                LoginController.safeRedirectTarget(String.valueOf(request.getSession().getAttribute(NEXT)));
+        String next = LoginController.safeRedirectTarget(
+                String.valueOf(request.getSession().getAttribute(NEXT)));
         // The session holds the issuer's tokens. It ends before the checks below, so that a refused login stores none.
         request.getSession().invalidate();
         Grant grant =
@@ -242,7 +242,8 @@ final class DeskLogins {
                 .findAny();
     }
 
-    private @Nullable AuthenticatedOperator singleSignOnLogin(StoredLogin stored, HttpSession session, HttpServletRequest request) {
+    private @Nullable AuthenticatedOperator singleSignOnLogin(
+            StoredLogin stored, HttpSession session, HttpServletRequest request) {
         // Counts the request before the roles are refreshed, because that refresh already uses a database connection.
         bulkhead.admit(Bulkhead.Principal.operator(stored.name()), request);
         try {

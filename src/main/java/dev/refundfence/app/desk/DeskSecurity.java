@@ -56,8 +56,9 @@ class DeskSecurity {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeskSecurity.class);
 
-    private static final String CONTENT_SECURITY_POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
-            + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+    private static final String CONTENT_SECURITY_POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+                    + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
     // htmx stops polling at this status.
     static final int STOP_POLLING = 286;
@@ -105,7 +106,8 @@ class DeskSecurity {
         paths.requestMatchers(
                         HttpMethod.POST, "/desk/providers/pause", "/desk/providers/gap/reject", "/desk/many/clear/*")
                 .hasAnyAuthority("reviewer", "approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/new-refund/**", "/desk/providers/gap/accept", "/desk/reconciliation/*")
+        paths.requestMatchers(
+                        HttpMethod.POST, "/desk/new-refund/**", "/desk/providers/gap/accept", "/desk/reconciliation/*")
                 .hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/approve").hasAuthority("approver");
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject", "/desk/reject")
@@ -136,7 +138,8 @@ class DeskSecurity {
                 // DeskLogins starts a new session at each login, and the login's address carries the page to return to.
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
-                .headers(headers -> headers.contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY_POLICY))
+                .headers(headers -> headers.contentSecurityPolicy(
+                                policy -> policy.policyDirectives(CONTENT_SECURITY_POLICY))
                         .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN)))
                 .csrf(csrf -> csrf.csrfTokenRepository(tokens))
                 // These three filters run in the order in which they are listed.

@@ -124,7 +124,8 @@ class FindController {
                 .addAttribute("providers", providers.names())
                 .addAttribute("callers", search.callers())
                 .addAttribute(
-                        "refunds", page.items().stream().map(RefundWithExtras::refund).toList())
+                        "refunds",
+                        page.items().stream().map(RefundWithExtras::refund).toList())
                 .addAttribute(
                         "reasons",
                         page.items().stream()

@@ -4,8 +4,8 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ParsedRefund;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.batch.LineResult;
 import dev.refundfence.store.job.LowBalances.LowBalance;
@@ -121,7 +121,9 @@ final class Labels {
     public static String lowBalanceText(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
         int count = balances.stream().mapToInt(LowBalance::refunds).sum();
         return message(
-                isCapped && count >= WaitingRefunds.MAX_PER_GROUP ? "low_balance.missing_at_least" : "low_balance.missing",
+                isCapped && count >= WaitingRefunds.MAX_PER_GROUP
+                        ? "low_balance.missing_at_least"
+                        : "low_balance.missing",
                 count,
                 user.sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor())));
     }

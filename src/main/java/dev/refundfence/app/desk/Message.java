@@ -38,7 +38,9 @@ record Message(String text, String english) implements Serializable {
 
     /** Like {@link #of(Problem)}, but not capitalized, so that it can follow a colon. */
     static Message asClause(Problem problem) {
-        return DeskProblem.isDeskProblem(problem) ? of(problem) : new Message(translatedSummary(problem.code()), problem.detail() + ".");
+        return DeskProblem.isDeskProblem(problem)
+                ? of(problem)
+                : new Message(translatedSummary(problem.code()), problem.detail() + ".");
     }
 
     /** Why a decision is refused. Common error codes have a translated message, and the others show their detail. */

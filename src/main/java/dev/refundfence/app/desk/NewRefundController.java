@@ -82,7 +82,8 @@ class NewRefundController {
 
     /** The field {@code step} is {@code change} to edit the form, {@code send} to request, or empty to preview. */
     @PostMapping(PATH)
-    String submit(@RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
+    String submit(
+            @RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
         String step = fields.getOrDefault("step", "");
         if (step.equals("change")) {
@@ -99,7 +100,8 @@ class NewRefundController {
         // A form must never make two refunds. Keys are unique only for one caller, so the intake would accept this key
         // again if the form was changed to another caller's payment.
         RefundDetails.Refund existingRefund = existingRefund(form);
-        if (existingRefund != null && !(step.equals("send") && existingRefund.caller().equals(line.caller()))) {
+        if (existingRefund != null
+                && !(step.equals("send") && existingRefund.caller().equals(line.caller()))) {
             return show(form, null, model);
         }
         RequestResult result = service.request(line, !step.equals("send"), user.name());
@@ -116,7 +118,9 @@ class NewRefundController {
         if (step.equals("send")) {
             Notice.flashSuccess(
                     redirect,
-                    result.status().equals("accepted") ? message("new_refund.recorded") : message("new_refund.recorded_before"));
+                    result.status().equals("accepted")
+                            ? message("new_refund.recorded")
+                            : message("new_refund.recorded_before"));
             return "redirect:" + user.refundLink(line.caller(), line.operationKey());
         }
         return preview(form, line, stored, model);
@@ -177,7 +181,8 @@ class NewRefundController {
     private StoredPayment payment(Form form) {
         List<StoredPayment> matches = candidates(form);
         if (matches.size() != 1) {
-            throw DeskProblem.DESK_FORM.exception(matches.isEmpty() ? "new_refund.no_payment" : "new_refund.several_payments");
+            throw DeskProblem.DESK_FORM.exception(
+                    matches.isEmpty() ? "new_refund.no_payment" : "new_refund.several_payments");
         }
         return matches.getFirst();
     }
@@ -188,7 +193,8 @@ class NewRefundController {
         if (form.reason().isEmpty()) {
             throw DeskProblem.DESK_FORM.exception("new_refund.no_reason");
         }
-        return new OperatorRefund(payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
+        return new OperatorRefund(
+                payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
     // 60 random bits, short enough to read out. A collision would pay nothing: the form would say "already sent".

@@ -28,7 +28,8 @@ record Notice(boolean success, List<Message> parts) implements Serializable {
     }
 
     /** Runs the command, and shows {@code done}, or else {@code notDone} with the reason. Returns whether it was carried out. */
-    static boolean runAndReport(Runnable command, String done, String notDone, CurrentUser user, RedirectAttributes redirect) {
+    static boolean runAndReport(
+            Runnable command, String done, String notDone, CurrentUser user, RedirectAttributes redirect) {
         try {
             command.run();
             flashSuccess(redirect, done);

@@ -2,8 +2,8 @@ package dev.refundfence.app.desk;
 
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.core.Money;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.store.database.PageCursor;
@@ -123,7 +123,8 @@ class PaymentController {
                 .addObject("parts", parts(details.stored(), standing))
                 .addObject(
                         "canLookUp",
-                        registrations.canLookUp(details.stored().payment().providerRef().provider()))
+                        registrations.canLookUp(
+                                details.stored().payment().providerRef().provider()))
                 .addObject(
                         "disputedMinor",
                         disputedMinor(standing, details.stored().payment().captured()))
@@ -135,7 +136,9 @@ class PaymentController {
                 .addObject("form", form.afterRefusal(standing))
                 .addObject(
                         "refunds",
-                        ours.items().stream().map(RefundQueries.RefundWithExtras::refund).toList())
+                        ours.items().stream()
+                                .map(RefundQueries.RefundWithExtras::refund)
+                                .toList())
                 .addObject("first", query.toUrl("/desk/payment"))
                 .addObject("isFirst", after == null)
                 .addObject(
@@ -182,7 +185,8 @@ class PaymentController {
     private List<BarPart> parts(StoredPayment stored, ReviewState standing) {
         Map<String, Long> outside =
                 balances
-                        .outsideMoney(stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
+                        .outsideMoney(
+                                stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
                         .stream()
                         .filter(entry -> entry.outflow().counts())
                         .collect(Collectors.toMap(

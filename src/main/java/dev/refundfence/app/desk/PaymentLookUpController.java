@@ -5,8 +5,8 @@ import static dev.refundfence.app.desk.Messages.message;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.Registrations;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.database.VisibleCallers;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.payment.Payment;
@@ -72,13 +72,16 @@ class PaymentLookUpController {
             return refuse(form, Message.of(message("look_up.choose")), model);
         }
         RegisterAnswer answer = switch (PaymentRequestValidator.parse(form.toRequest())) {
-            case PaymentRequestValidator.Parsed(ValidPaymentRequest request) -> registrations.lookUp(request, user.name());
-            case PaymentRequestValidator.Refused(RefusalCode code, String message) -> new RegisterAnswer.Refused(code, message);
+            case PaymentRequestValidator.Parsed(ValidPaymentRequest request) ->
+                registrations.lookUp(request, user.name());
+            case PaymentRequestValidator.Refused(RefusalCode code, String message) ->
+                new RegisterAnswer.Refused(code, message);
         };
         return switch (answer) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
                 redirectToPayment(stored.payment(), "look_up.registered", user, redirect);
-            case RegisterAnswer.AlreadyRegistered(StoredPayment stored) -> redirectToPayment(stored.payment(), "look_up.known", user, redirect);
+            case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->
+                redirectToPayment(stored.payment(), "look_up.known", user, redirect);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
                 refuse(form, new Message(advice(code), Message.toSentence(message)), model);
         };
@@ -88,10 +91,12 @@ class PaymentLookUpController {
         return Messages.firstOf("look_up." + code.word(), "problem." + code.word(), "problem.other");
     }
 
-    private static String redirectToPayment(Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
+    private static String redirectToPayment(
+            Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
         String caller = payment.caller().value();
         Notice.flashSuccess(
-                redirect, message(message, caller, Labels.provider(payment.providerRef().provider())));
+                redirect,
+                message(message, caller, Labels.provider(payment.providerRef().provider())));
         return "redirect:" + user.paymentLink(caller, payment.paymentId());
     }
 

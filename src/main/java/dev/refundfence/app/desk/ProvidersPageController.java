@@ -1,12 +1,11 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.app.operator.ResolutionBody;
-import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.store.review.Proposal;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.activity.Providers;
 import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.job.LowBalances;
@@ -17,6 +16,7 @@ import dev.refundfence.store.operations.BacklogCounts.HourlyCalls;
 import dev.refundfence.store.operations.ProviderControls;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl;
 import dev.refundfence.store.query.PaymentQueries;
+import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.WebhookGaps;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,7 +106,8 @@ class ProvidersPageController {
                 calls.stream()
                         .filter(hour -> hour.sent() > 0)
                         .collect(Collectors.groupingBy(
-                                HourlyCalls::provider, Collectors.collectingAndThen(Collectors.toList(), SendsChart::new))));
+                                HourlyCalls::provider,
+                                Collectors.collectingAndThen(Collectors.toList(), SendsChart::new))));
         model.addAttribute("sample", BacklogCounts.SAMPLED_CALLS);
         model.addAttribute("silentDays", SILENT_DISPUTE_AGE.toDays());
         model.addAttribute("most", BacklogCounts.MAX_COUNTED_JOBS);
@@ -206,13 +207,15 @@ class ProvidersPageController {
     }
 
     @PostMapping("/desk/providers/gap/approve")
-    String approveGap(@RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
+    String approveGap(
+            @RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
         return runAndRedirect(
                 message("gap.now_accepted"), () -> reviews.approve(id, effect, user.name()), user, redirect);
     }
 
     @PostMapping("/desk/providers/gap/reject")
-    String rejectGap(@RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
+    String rejectGap(
+            @RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return runAndRedirect(
                 message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }

@@ -4,9 +4,9 @@ import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.store.batch.Batch;
 
 /**

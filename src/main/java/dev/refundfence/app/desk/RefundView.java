@@ -8,9 +8,9 @@ import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.job.WaitingRefunds;
 import dev.refundfence.store.query.AuditLog;
@@ -22,8 +22,8 @@ import dev.refundfence.store.query.RefundDetails.Refund;
 import dev.refundfence.store.query.RefundDetails.ResolutionRow;
 import dev.refundfence.store.query.WorkList;
 import dev.refundfence.store.review.Resolution;
-import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.ReviewState;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -220,7 +220,9 @@ record RefundView(
     }
 
     private Stream<Outflow> outflows(Outflow.Kind kind) {
-        return standing.outflows().stream().map(OutflowEntry::outflow).filter(own -> own.kind() == kind && own.counts());
+        return standing.outflows().stream()
+                .map(OutflowEntry::outflow)
+                .filter(own -> own.kind() == kind && own.counts());
     }
 
     /** This refund's outflows that the provider has confirmed as paid or pending, and has not contradicted since. */

@@ -3,9 +3,9 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.desk.RefundView.Background;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.store.batch.Batch;
@@ -77,7 +77,9 @@ final class RefundViews {
         Background background = background(key);
         RefundDetails.Refund refund = details.refund();
         List<Timeline.Event> others = Timeline.otherRefunds(
-                details, refunds.paidOrOpen(key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS), user);
+                details,
+                refunds.paidOrOpen(key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS),
+                user);
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new RefundView(
                 details,

@@ -4,8 +4,8 @@ import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.desk.RefundView.Background;
 import dev.refundfence.core.Money;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
@@ -64,8 +64,8 @@ final class Timeline {
             RefundDetails details, ReviewState standing, Background background, List<Event> others, CurrentUser user) {
         Timeline timeline = new Timeline(details, user);
         Refund refund = details.refund();
-        boolean isDeclared =
-                details.transitions().stream().anyMatch(change -> change.cause().equals(TransitionCause.DECLARED.word()));
+        boolean isDeclared = details.transitions().stream()
+                .anyMatch(change -> change.cause().equals(TransitionCause.DECLARED.word()));
         timeline.add(
                 refund.createdAt(),
                 "",
@@ -85,7 +85,8 @@ final class Timeline {
 
         details.transitions().forEach(timeline::addTransition);
         for (ReviewState.StoredCase stored : standing.cases()) {
-            timeline.add(stored.since(), "warn", message("cause." + stored.reason().word()), null);
+            timeline.add(
+                    stored.since(), "warn", message("cause." + stored.reason().word()), null);
         }
         var handled = background.handled();
         if (handled != null) {

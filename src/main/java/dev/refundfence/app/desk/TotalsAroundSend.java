@@ -65,7 +65,8 @@ record TotalsAroundSend(
                                 .filter(seen -> seen.outcome().equals("ambiguous"))
                                 .flatMap(seen -> Stream.ofNullable(seen.providerRefundId())))
                 .findFirst()
-                .orElseGet(() -> ParsedRefund.localId(new ProviderKey(details.refund().providerKey())));
+                .orElseGet(() ->
+                        ParsedRefund.localId(new ProviderKey(details.refund().providerKey())));
     }
 
     /** How much the total has risen since before the send; zero if it has not been read again. */

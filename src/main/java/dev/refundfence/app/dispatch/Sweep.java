@@ -1,8 +1,8 @@
 package dev.refundfence.app.dispatch;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.store.database.PageCursor;
@@ -85,7 +85,8 @@ final class Sweep {
             for (RefundQueries.RefundWithExtras found : page.items()) {
                 RefundDetails.Refund refund = found.refund();
                 Money amount = new Money(refund.amountMinor(), refund.currency());
-                var review = new ValidRefundRequest(refund.key(), refund.paymentId(), amount, ValidRefundRequest.Extras.NONE);
+                var review = new ValidRefundRequest(
+                        refund.key(), refund.paymentId(), amount, ValidRefundRequest.Extras.NONE);
                 if (RefundStarts.startIfMissing(client, review)) {
                     LOG.info("refund {} is in review and had no run; it has one again", review.key());
                 }

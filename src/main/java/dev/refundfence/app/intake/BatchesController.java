@@ -2,10 +2,10 @@ package dev.refundfence.app.intake;
 
 import static dev.refundfence.http.SignedPaths.CALLER;
 
+import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.app.batch.BatchResponse;
 import dev.refundfence.app.batch.BatchResponse.BatchPage;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
-import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.core.Caller;
 import dev.refundfence.http.CsvBody;
 import dev.refundfence.store.batch.Batches.Actor;

@@ -58,7 +58,8 @@ class IntakeConfiguration implements WebMvcConfigurer {
         properties.callers().forEach((caller, callerSettings) -> {
             callerSettings.bearerKeyHashes().forEach(hash -> byKey.put(hash, caller));
             // The list of validation errors is ignored, because the secrets were validated at start-up.
-            secrets.put(caller, CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), new ArrayList<>()));
+            secrets.put(
+                    caller, CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), new ArrayList<>()));
             perSecond.put(caller, callerSettings.requestsPerSecond());
         });
         return new SignedPaths(

@@ -3,10 +3,10 @@ package dev.refundfence.app.intake;
 import static dev.refundfence.http.SignedPaths.CALLER;
 
 import dev.refundfence.activity.Registrations;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -286,7 +286,9 @@ class PaymentsController {
         }
 
         static PaymentResponse of(
-                StoredPayment stored, @Nullable List<RefundResponse> refunds, @Nullable List<OutsideMoneyResponse> outside) {
+                StoredPayment stored,
+                @Nullable List<RefundResponse> refunds,
+                @Nullable List<OutsideMoneyResponse> outside) {
             return new PaymentResponse(
                     stored.payment().paymentId(),
                     stored.payment().providerRef().provider(),

@@ -2,9 +2,9 @@ package dev.refundfence.app.intake;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.query.QueuePositions;
 import dev.refundfence.store.query.RefundDetails;
 import dev.refundfence.store.query.RefundQueries;
@@ -90,7 +90,8 @@ record RefundResponse(
     }
 
     /** As above, with the queue position. {@code place} is null unless the refund is queued. */
-    static RefundResponse of(RefundQueries.RefundWithExtras ordered, boolean replayed, QueuePositions.@Nullable QueuePosition place) {
+    static RefundResponse of(
+            RefundQueries.RefundWithExtras ordered, boolean replayed, QueuePositions.@Nullable QueuePosition place) {
         RefundDetails.Refund refund = ordered.refund();
         boolean closed = RefundState.of(refund.state()).isClosed();
         return new RefundResponse(

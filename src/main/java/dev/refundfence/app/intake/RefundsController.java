@@ -4,9 +4,9 @@ import static dev.refundfence.http.SignedPaths.CALLER;
 import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
 
 import dev.refundfence.activity.RefundRequests;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestNonce;
@@ -15,8 +15,8 @@ import dev.refundfence.http.SignedPaths;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.intake.Cancellations;
@@ -321,13 +321,15 @@ class RefundsController {
             String errorMessage = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
             // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
             String checked = validated(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
-            return parse(checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);
+            return parse(
+                    checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);
         }
 
         /** The parsed cursor; null for the first page. */
         @Nullable
         PageCursor after() {
-            return parse(cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
+            return parse(
+                    cursor, PageCursor::parse, "cursor must be the next_cursor of the page before, or be left out");
         }
 
         int size() {
@@ -342,7 +344,8 @@ class RefundsController {
             return given;
         }
 
-        private static @Nullable String validated(@Nullable String text, Predicate<String> isValid, String errorMessage) {
+        private static @Nullable String validated(
+                @Nullable String text, Predicate<String> isValid, String errorMessage) {
             if (text != null && !isValid.test(text)) {
                 throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
             }

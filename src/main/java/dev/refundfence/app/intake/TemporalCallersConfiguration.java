@@ -1,9 +1,9 @@
 package dev.refundfence.app.intake;
 
 import dev.refundfence.activity.CallerSteps;
-import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.RefundServiceImpl;
+import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.query.RefundQueries;
@@ -34,7 +34,8 @@ class TemporalCallersConfiguration {
     }
 
     @Bean
-    RefundServiceImpl refundService(CallerSteps callerSteps, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+    RefundServiceImpl refundService(
+            CallerSteps callerSteps, PaymentActivityImpl payments, StatusActivityImpl statuses) {
         return new RefundServiceImpl(callerSteps, payments, statuses);
     }
 }

@@ -72,7 +72,9 @@ class BacklogGauges {
     }
 
     private void publish(Backlog open) {
-        publish("refund.jobs.open", open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, JobCount::count)));
+        publish(
+                "refund.jobs.open",
+                open.jobs().stream().collect(Collectors.toMap(BacklogGauges::tags, JobCount::count)));
         publish("refund.oldest.open.age", rows("provider", open.oldest()));
         publish("refund.review.open", rows("reason", withEveryReason(open.reviews())));
         publish("refund.held", rows("reason", open.held()));

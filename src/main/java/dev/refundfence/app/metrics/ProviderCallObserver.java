@@ -1,12 +1,12 @@
 package dev.refundfence.app.metrics;
 
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.PaymentReadException;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Map;

@@ -93,7 +93,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         this.operators = operators.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         operator -> operator.name().toLowerCase(Locale.ROOT), operator -> operator));
-        this.highestCost = operators.stream().mapToInt(PasswordAuthenticator::cost).max().orElse(0);
+        this.highestCost =
+                operators.stream().mapToInt(PasswordAuthenticator::cost).max().orElse(0);
         this.bcrypt = bcrypt;
         this.clock = clock;
     }

@@ -44,7 +44,8 @@ public final class ProviderService {
     /** Records a top-up of the balance at the provider. The refunds that waited for it are sent later, in the background. */
     public void reportTopUp(String provider, @Nullable String reason, String operator) {
         requireKnown(provider);
-        controls.reportTopUp(provider, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)));
+        controls.reportTopUp(
+                provider, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)));
         LOG.info("The balance at {} is topped up", provider);
     }
 

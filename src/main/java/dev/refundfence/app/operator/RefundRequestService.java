@@ -52,7 +52,8 @@ public final class RefundRequestService {
                 line.reason(),
                 null);
         return switch (RefundRequestValidator.parse(refundRequest)) {
-            case RefundRequestValidator.Refused wrong -> refused(line, wrong.code().word(), wrong.message());
+            case RefundRequestValidator.Refused wrong ->
+                refused(line, wrong.code().word(), wrong.message());
             case RefundRequestValidator.Parsed(ValidRefundRequest request) ->
                 result(
                         line,
@@ -62,7 +63,8 @@ public final class RefundRequestService {
 
     private static RequestResult result(OperatorRefund line, AcceptAnswer answer) {
         return switch (answer) {
-            case AcceptAnswer.Accepted now -> new RequestResult(line.caller(), line.operationKey(), "accepted", null, null);
+            case AcceptAnswer.Accepted now ->
+                new RequestResult(line.caller(), line.operationKey(), "accepted", null, null);
             case AcceptAnswer.AlreadyAccepted before ->
                 new RequestResult(line.caller(), line.operationKey(), "already_accepted", null, null);
             case AcceptAnswer.Refused refusal -> refused(line, refusal.code().word(), refusal.message());

@@ -2,8 +2,8 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.CallerAccessInterceptor;
-import dev.refundfence.app.operator.PasswordAuthenticator;
 import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.app.operator.PasswordAuthenticator;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.operator.SingleSignOn;

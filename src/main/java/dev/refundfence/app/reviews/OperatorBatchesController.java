@@ -1,7 +1,7 @@
 package dev.refundfence.app.reviews;
 
-import dev.refundfence.app.batch.BatchResponse;
 import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.app.batch.BatchResponse;
 import dev.refundfence.http.RequestReader;
 import dev.refundfence.store.batch.Batches.Actor;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -104,7 +104,8 @@ class OperatorBatchesController {
 
     /** Approves a checked batch, which starts it. Its uploader cannot do so. */
     @PostMapping("/{id}/start")
-    BatchResponse startBatch(@PathVariable String id, @RequestBody(required = true) StartBody body, Principal operator) {
+    BatchResponse startBatch(
+            @PathVariable String id, @RequestBody(required = true) StartBody body, Principal operator) {
         return api.start(actor(operator), id, body.digest());
     }
 
@@ -122,7 +123,8 @@ class OperatorBatchesController {
 
     /** Cancels every line whose send has not begun. Before the approval, this rejects the batch. */
     @PostMapping("/{id}/cancel")
-    BatchResponse cancelBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
+    BatchResponse cancelBatch(
+            @PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
         return api.cancel(actor(operator), id, body.reason());
     }
 

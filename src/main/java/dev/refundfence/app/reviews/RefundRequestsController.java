@@ -45,7 +45,8 @@ class RefundRequestsController {
      * Asks for a refund in a caller's name, as a proposal of {@code send} that another operator must approve. For many refunds, upload a batch.
      */
     @PostMapping("/refunds")
-    RefundRequestService.RequestResult requestRefund(@RequestBody(required = true) OperatorRefundBody body, Principal operator) {
+    RefundRequestService.RequestResult requestRefund(
+            @RequestBody(required = true) OperatorRefundBody body, Principal operator) {
         var line = new RefundRequestService.OperatorRefund(
                 body.caller(),
                 body.operationKey(),

@@ -42,7 +42,9 @@ public final class RequestSecurityChecks {
         boolean isOwn = OWN_SITE.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
                 && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
                         .allMatch(own::equalsIgnoreCase);
-        return isOwn ? null : OperatorProblem.ORIGIN_FOREIGN.toProblem("requests from pages of other sites are refused");
+        return isOwn
+                ? null
+                : OperatorProblem.ORIGIN_FOREIGN.toProblem("requests from pages of other sites are refused");
     }
 
     /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */

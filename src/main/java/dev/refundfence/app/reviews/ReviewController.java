@@ -3,9 +3,9 @@ package dev.refundfence.app.reviews;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -141,7 +141,8 @@ class ReviewController {
         if (ids.isEmpty() || ids.size() > Reviews.MAX_PAGE_SIZE) {
             throw StrictJson.invalid("ids must be 1 to " + Reviews.MAX_PAGE_SIZE + " ids of orphans");
         }
-        int dismissed = reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
+        int dismissed =
+                reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
         LOG.info("{} orphans were dismissed", dismissed);
         return new Dismissed(dismissed);
     }

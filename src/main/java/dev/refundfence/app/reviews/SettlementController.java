@@ -65,8 +65,8 @@ class SettlementController {
             Principal operator)
             throws IOException {
         RequestReader.requireCsv(request);
-        var label =
-                new Settlements.UploadOptions(name, force, refunds == null ? null : OperatorPage.parseNumber("refunds", refunds));
+        var label = new Settlements.UploadOptions(
+                name, force, refunds == null ? null : OperatorPage.parseNumber("refunds", refunds));
         SettlementFile file = settlements.upload(provider, request.getInputStream(), label, operator.getName());
         return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
                 .body(file);

@@ -56,7 +56,8 @@ class WebhookGapsController {
     ResponseEntity<ReviewService.Outcome> acceptWebhookGap(
             @PathVariable String provider, @RequestBody(required = true) AcceptBody body, Principal operator) {
         var grounds = new Proposal.Justification(
-                ResolutionBody.requireText("evidence", body.evidence()), ResolutionBody.requireText("reason", body.reason()));
+                ResolutionBody.requireText("evidence", body.evidence()),
+                ResolutionBody.requireText("reason", body.reason()));
         ReviewService.Outcome outcome =
                 ReviewService.outcome(gaps.propose(provider, body.version(), grounds, operator.getName()));
         return Created.at("/operator/v1/webhook-gaps").body(outcome);

@@ -84,7 +84,9 @@ class WorkflowRestartController {
             return new RestartedWorkflow(operationKey, ended);
         } catch (WorkflowServiceException unavailable) {
             throw new ProblemException(
-                    OperatorProblem.TEMPORAL_UNAVAILABLE, "Temporal is unavailable; it is safe to try again", RETRY_AFTER);
+                    OperatorProblem.TEMPORAL_UNAVAILABLE,
+                    "Temporal is unavailable; it is safe to try again",
+                    RETRY_AFTER);
         }
     }
 

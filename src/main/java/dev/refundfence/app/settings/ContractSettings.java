@@ -2,9 +2,9 @@ package dev.refundfence.app.settings;
 
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -353,7 +353,9 @@ public record RefundsProperties(
 
         /** The receiver; empty if there is none. */
         public Optional<Webhook> receiver() {
-            return isSet() ? Optional.of(Webhook.of(Webhook.address(url), WebhookSecret.decode(secret))) : Optional.empty();
+            return isSet()
+                    ? Optional.of(Webhook.of(Webhook.address(url), WebhookSecret.decode(secret)))
+                    : Optional.empty();
         }
 
         /** Omits the secret and the URL, which may contain one. */

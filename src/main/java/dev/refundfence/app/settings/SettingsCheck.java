@@ -63,7 +63,9 @@ public final class SettingsCheck implements BindHandler {
                     "no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in"
                             + " docs/providers lists");
         } else if (bound != null) {
-            bound.withDefaultType(name).validate().forEach(error -> check.errors.add("refunds.providers." + name + "." + error));
+            bound.withDefaultType(name)
+                    .validate()
+                    .forEach(error -> check.errors.add("refunds.providers." + name + "." + error));
         }
         if (bound == null || !check.errors.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", check.errors));

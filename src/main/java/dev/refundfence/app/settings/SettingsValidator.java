@@ -71,7 +71,10 @@ final class SettingsValidator {
             RefundsProperties.EventReceiver hook = callerSettings.events();
             if (hook.isSet()) {
                 checkParses(errors, "refunds.callers." + caller + ".events.url", () -> Webhook.address(hook.url()));
-                checkParses(errors, "refunds.callers." + caller + ".events.secret", () -> WebhookSecret.decode(hook.secret()));
+                checkParses(
+                        errors,
+                        "refunds.callers." + caller + ".events.secret",
+                        () -> WebhookSecret.decode(hook.secret()));
             }
         });
         checkAmounts(

@@ -100,7 +100,8 @@ public record SsoProperties(
                     "refunds.sso.issuer is not set, but other keys of refunds.sso are");
             return errors;
         }
-        SettingsValidator.require(errors, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
+        SettingsValidator.require(
+                errors, !clientId.isBlank(), "refunds.sso.client-id must be the desk's id at the issuer");
         SettingsValidator.require(
                 errors, !clientSecret.isBlank(), "refunds.sso.client-secret must be the desk's secret at the issuer");
         SettingsValidator.require(

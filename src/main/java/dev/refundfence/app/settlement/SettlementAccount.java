@@ -29,8 +29,7 @@ public record SettlementAccount(String provider, String account, ReportFormat fo
         ReportFormat found = Stream.concat(Stream.of(plain, format), InstalledProviders.formats().values().stream())
                 .filter(any -> any.recognises(csv.header()))
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("its header matches no known format. Upload " + takes));
+                .orElseThrow(() -> new IllegalArgumentException("its header matches no known format. Upload " + takes));
         if (!List.of(plain.name(), format.name()).contains(found.name())) {
             throw new IllegalArgumentException("it is " + found.title() + ", and " + provider + " takes " + takes
                     + ". Name the provider that it is from, or set refunds.providers." + provider

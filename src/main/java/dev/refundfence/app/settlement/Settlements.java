@@ -100,7 +100,8 @@ public final class Settlements {
      * @return the file's state after a short wait; poll {@link #file} for its progress
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public SettlementFile upload(String provider, InputStream bytes, UploadOptions label, String operator) throws IOException {
+    public SettlementFile upload(String provider, InputStream bytes, UploadOptions label, String operator)
+            throws IOException {
         SettlementAccount account = account(provider);
         UploadedFile upload = new UploadedFile();
         Runnable releaseSlot = () -> {};
@@ -108,8 +109,8 @@ public final class Settlements {
         try {
             String sha256 = upload.receive(bytes, MAX_BYTES);
             SettlementFile known = files.find(provider, account.account(), sha256);
-            boolean needsNoStoring =
-                    known != null && (known.state().equals(SettlementFile.DONE) || filesInProgress.contains(known.id()));
+            boolean needsNoStoring = known != null
+                    && (known.state().equals(SettlementFile.DONE) || filesInProgress.contains(known.id()));
             if (known != null && needsNoStoring && label.expectedRefunds() == null) {
                 return known;
             }
@@ -122,8 +123,8 @@ public final class Settlements {
             if (warning != null && !label.force()) {
                 throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + warning);
             }
-            SettlementFile file =
-                    files.beginUpload(check.content(sha256, Truncate.text(label.name(), MAX_NAME_LENGTH), warning), operator);
+            SettlementFile file = files.beginUpload(
+                    check.content(sha256, Truncate.text(label.name(), MAX_NAME_LENGTH), warning), operator);
             LOG.info(
                     "Settlement file {} of {} has {} refund lines",
                     file.id(),
@@ -178,7 +179,8 @@ public final class Settlements {
     /** The current statement. {@code since}: a day in UTC or a time with its offset, in ISO 8601; null for the default. */
     public Statement statement(long id, @Nullable String since) {
         SettlementFile file = requireDone(id);
-        return statements.build(file, account(file.content().provider()).delay(), since == null ? null : parseSince(since));
+        return statements.build(
+                file, account(file.content().provider()).delay(), since == null ? null : parseSince(since));
     }
 
     /** Throws unless the text is a valid reason for {@link #explain}. */
@@ -220,8 +222,8 @@ public final class Settlements {
         try (CsvFile csv = upload.csv()) {
             FileCheck check = new FileCheck(csv, account);
             if (refunds != null && refunds != check.refundCount()) {
-                throw new IllegalArgumentException("it has " + check.refundCount() + " refunds, and you expect " + refunds
-                        + " (returns do not count). Download it again");
+                throw new IllegalArgumentException("it has " + check.refundCount() + " refunds, and you expect "
+                        + refunds + " (returns do not count). Download it again");
             }
             return check;
         } catch (IllegalArgumentException wrong) {

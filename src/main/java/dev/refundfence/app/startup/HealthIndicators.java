@@ -43,7 +43,8 @@ final class HealthIndicators {
                     // After a switchover only a new connection reaches the new primary.
                     pool.getHikariPoolMXBean().softEvictConnections();
                     if (isReadOnly()) {
-                        return down("the database is read-only: REFUNDS_DB_URL must lead to the primary").build();
+                        return down("the database is read-only: REFUNDS_DB_URL must lead to the primary")
+                                .build();
                     }
                 }
                 return Health.up().build();

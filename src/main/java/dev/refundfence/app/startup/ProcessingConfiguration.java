@@ -1,13 +1,12 @@
 package dev.refundfence.app.startup;
 
-import org.springframework.context.annotation.Import;
 import dev.refundfence.activity.CallerSteps;
-import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.OutflowCalls;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
+import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Creates the gateways, the activities and the dispatcher. */
 @Configuration(proxyBeanMethods = false)
@@ -66,7 +66,11 @@ public class ProcessingConfiguration {
                         name, providers.get(name).account(), providers.get(name).contract()))
                 .toList();
         return new Admissions(
-                transactions, accounts, balances, properties.admissionTimeout(), () -> database.whyCannotSend() == null);
+                transactions,
+                accounts,
+                balances,
+                properties.admissionTimeout(),
+                () -> database.whyCannotSend() == null);
     }
 
     @Bean
@@ -75,7 +79,10 @@ public class ProcessingConfiguration {
         properties
                 .callers()
                 .forEach((caller, callerSettings) -> signers.put(
-                        caller, callerSettings.secrets().stream().map(RequestSigner::new).toList()));
+                        caller,
+                        callerSettings.secrets().stream()
+                                .map(RequestSigner::new)
+                                .toList()));
         return new RequestVerifier(signers, properties.allowUnsignedRequests());
     }
 

@@ -44,9 +44,9 @@ import dev.refundfence.store.query.QueuePositions;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.RefundSearch;
 import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.WebhookGaps;
 import dev.refundfence.workflow.contract.RefundActivities.CallLimits;
 import java.lang.management.ManagementFactory;
@@ -188,7 +188,11 @@ class StoreConfiguration {
 
     @Bean
     Resolutions resolutions(
-            Transactions transactions, Providers providers, EvidenceInbox inbox, OperatorPermissions staff, DailyLimits limits) {
+            Transactions transactions,
+            Providers providers,
+            EvidenceInbox inbox,
+            OperatorPermissions staff,
+            DailyLimits limits) {
         var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         return new Resolutions(transactions, contracts(providers), reader::readBeforePaying, staff, limits);
     }

@@ -61,7 +61,8 @@ public class TemporalCheck {
         try {
             awaitNamespace(WAIT_AT_START);
         } catch (StatusRuntimeException e) {
-            throw StartRefusedException.serviceMissing(namespaceAndAddress() + " cannot be used: " + describe(e) + "\n" + adviceFor(e), e);
+            throw StartRefusedException.serviceMissing(
+                    namespaceAndAddress() + " cannot be used: " + describe(e) + "\n" + adviceFor(e), e);
         }
         try {
             addMissingSearchAttributes();
@@ -168,7 +169,10 @@ public class TemporalCheck {
                 // The embedded test server cannot search. The code that starts it adds our attributes.
                 LOG.info("Temporal at {} is embedded, so its search attributes are not checked", address());
             } else {
-                LOG.warn("search attributes cannot be checked ({}); no refund runs without {}", describe(e), requiredAttributes());
+                LOG.warn(
+                        "search attributes cannot be checked ({}); no refund runs without {}",
+                        describe(e),
+                        requiredAttributes());
             }
             return;
         }

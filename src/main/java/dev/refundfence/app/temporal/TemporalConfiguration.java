@@ -213,8 +213,8 @@ class TemporalConfiguration {
     // A run stays cached during its call. Evicting it then would block the task that needs its place.
     @Bean
     TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(WorkflowTaskSlots slots) {
-        return options ->
-                options.setWorkflowCacheSize(orDefault(options.build().getWorkflowCacheSize(), slots.count() + CACHED_RUNS));
+        return options -> options.setWorkflowCacheSize(
+                orDefault(options.build().getWorkflowCacheSize(), slots.count() + CACHED_RUNS));
     }
 
     /** {@code given} is from {@code spring.temporal.*}, and zero if it is not set there. */

@@ -41,11 +41,13 @@ public final class TextTables {
         rows.forEach(row ->
                 lines.add(columns.stream().map(name -> text(row.path(name))).toList()));
         int[] widths = new int[columns.size()];
-        lines.forEach(line -> Arrays.setAll(widths, i -> Math.max(widths[i], line.get(i).length())));
+        lines.forEach(line ->
+                Arrays.setAll(widths, i -> Math.max(widths[i], line.get(i).length())));
         for (List<String> line : lines) {
             StringBuilder text = new StringBuilder("  ");
             for (int i = 0; i < line.size(); i++) {
-                text.append(line.get(i)).append(" ".repeat(widths[i] - line.get(i).length() + 2));
+                text.append(line.get(i))
+                        .append(" ".repeat(widths[i] - line.get(i).length() + 2));
             }
             out.println(text.toString().stripTrailing());
         }

@@ -3,8 +3,8 @@ package dev.refundfence.app.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
 import dev.refundfence.store.batch.BatchLine;

@@ -8,22 +8,22 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.Reply;
+import dev.refundfence.fake.Request;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookMessage.Ignored;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.Reply;
-import dev.refundfence.fake.Request;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeAdyen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,8 @@ class MakersDescriptionsTest {
                 var account = new TestAccount(InstalledProviders.types().get("adyen"), adyen.address(), settings);
                 String body = "{\"notificationItems\":[{\"NotificationRequestItem\":" + vector.path("item") + "}]}";
 
-                assertThat(account.readWebhook(adyen.signed(body).headers(), body)).containsExactly(new Ignored());
+                assertThat(account.readWebhook(adyen.signed(body).headers(), body))
+                        .containsExactly(new Ignored());
                 assertThat(account.readWebhook(adyen.signed(body).headers(), body.replace("\"true\"", "\"false\"")))
                         .doesNotContain(new Ignored());
             }
@@ -121,8 +122,9 @@ class MakersDescriptionsTest {
         item.withObjectProperty("additionalData")
                 .set("hmacSignature", JSON.readTree(adyen.event(fields)).findValue("hmacSignature"));
         String body = "{\"live\":\"false\",\"notificationItems\":[{\"NotificationRequestItem\":" + item + "}]}";
-        WebhookMessage message =
-                account("adyen", adyen).readWebhook(adyen.signed(body).headers(), body).getFirst();
+        WebhookMessage message = account("adyen", adyen)
+                .readWebhook(adyen.signed(body).headers(), body)
+                .getFirst();
         assertThat(message).isNotInstanceOf(Forged.class);
         return message;
     }
@@ -172,7 +174,8 @@ class MakersDescriptionsTest {
             assertThat(account.readWebhook(mollie.signed("" + event).headers(), "" + event))
                     .hasOnlyElementsOfType(WebhookMessage.Disputed.class);
             String other = text("mollie/webhook-event.json", "");
-            assertThat(account.readWebhook(mollie.signed(other).headers(), other)).containsExactly(new Ignored());
+            assertThat(account.readWebhook(mollie.signed(other).headers(), other))
+                    .containsExactly(new Ignored());
         }
     }
 

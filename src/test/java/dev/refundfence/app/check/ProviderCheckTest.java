@@ -7,15 +7,15 @@ import dev.refundfence.app.check.Finding.Verdict;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.settings.InstalledProviders;
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProvider.ContractViolation;
+import dev.refundfence.fake.FakeProviderWithoutKeys;
 import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeProvider.ContractViolation;
-import dev.refundfence.fake.FakePayPal;
-import dev.refundfence.fake.FakeProviderWithoutKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,7 +73,8 @@ class ProviderCheckTest {
         "mollie, SIGNS_WRONGLY, WEBHOOK",
         "adyen, SENDS_NO_WEBHOOKS, WEBHOOK"
     })
-    void each_broken_promise_shows_in_its_own_row(String name, ContractViolation breach, String broken) throws Exception {
+    void each_broken_promise_shows_in_its_own_row(String name, ContractViolation breach, String broken)
+            throws Exception {
         assertThat(with(Verdict.BROKEN, check(name, breach)))
                 .isEqualTo(Stream.of(broken.split(" ")).map(Promise::valueOf).toList());
     }
@@ -88,7 +89,8 @@ class ProviderCheckTest {
         "ecpay, REFUNDS_A_HUNDREDFOLD, AMOUNTS LOST_REPLY",
         "tappay, LISTS_NOTHING, DELAY"
     })
-    void without_keys_the_total_must_rise_by_the_refund(String name, ContractViolation breach, String broken) throws Exception {
+    void without_keys_the_total_must_rise_by_the_refund(String name, ContractViolation breach, String broken)
+            throws Exception {
         ProviderType type = InstalledProviders.types().get(name);
         try (FakeProvider fake = FakeProvider.start(name)) {
             ProviderSettings usual = new TestAccount(type, fake.address(), fake.settings()).settings();
@@ -142,8 +144,8 @@ class ProviderCheckTest {
             fake.authorise(fake.paymentId(1), 150_000);
 
             assertThat(Stream.of(fake.paymentId(1), fake.paymentId(2))
-                            .map(id ->
-                                    Prerequisites.check(account.gateway(), account.read(id, new Money(150_000, "TWD")))))
+                            .map(id -> Prerequisites.check(
+                                    account.gateway(), account.read(id, new Money(150_000, "TWD")))))
                     .extracting(Finding::verdict)
                     .containsExactly(Verdict.NOT_CHECKABLE, Verdict.BROKEN);
         }
@@ -204,7 +206,8 @@ class ProviderCheckTest {
             Stream.ofNullable(breach).forEach(fake::violate);
             fake.capture(fake.paymentId(1), 10_000, "EUR");
             // Only a webhook that never comes uses its time up.
-            boolean waitsInVain = breach == ContractViolation.SIGNS_WRONGLY || breach == ContractViolation.SENDS_NO_WEBHOOKS;
+            boolean waitsInVain =
+                    breach == ContractViolation.SIGNS_WRONGLY || breach == ContractViolation.SENDS_NO_WEBHOOKS;
             var subject = new ProviderCheck.PaymentUnderTest(
                     name, fake.paymentId(1), "EUR", waitsInVain ? Duration.ofMillis(500) : Duration.ofMinutes(1));
             try (var listener = new WebhookListener(type.webhookReader(settings), 0)) {

@@ -118,7 +118,8 @@ class BatchPagesTest {
             assertThat(Messages.exists("batch_step." + pause.word()))
                     .as(pause.word())
                     .isTrue();
-            assertThat(bob.open(page).text()).contains(Labels.pauseTitle(batch()), message("batch_step." + pause.word()));
+            assertThat(bob.open(page).text())
+                    .contains(Labels.pauseTitle(batch()), message("batch_step." + pause.word()));
             assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Labels.pauseTitle(batch()));
         }
     }

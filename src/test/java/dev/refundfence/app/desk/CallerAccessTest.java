@@ -300,8 +300,10 @@ class CallerAccessTest {
         }
 
         private String upload(String state) {
-            var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
-            BatchLine line = new BatchLine.Invalid(2, List.of(payment), null, "key_invalid", "operation_key is missing");
+            var file =
+                    new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
+            BatchLine line =
+                    new BatchLine.Invalid(2, List.of(payment), null, "key_invalid", "operation_key is missing");
             long id = new BatchUploads(store.transactions)
                     .upload(file, List.of(line).iterator(), payment + "-" + state.length())
                     .batch()

@@ -200,7 +200,8 @@ final class DeskFixture implements AutoCloseable {
 
     /** The address of the page {@code refund}, {@code decide} or {@code approval}. */
     String page(String name, long refund) {
-        return "/desk/" + name + "?caller=shop&key=" + key(refund).operationKey().value();
+        return "/desk/" + name + "?caller=shop&key="
+                + key(refund).operationKey().value();
     }
 
     String paymentPage(long refund) {

@@ -130,7 +130,8 @@ class RefundStatusTest {
 
     @Test
     void a_refund_that_waits_for_its_turn_says_so() {
-        assertThat(held(HoldReason.TURN).summary().where()).contains("Another refund of the same payment must finish first");
+        assertThat(held(HoldReason.TURN).summary().where())
+                .contains("Another refund of the same payment must finish first");
     }
 
     @Test
@@ -158,7 +159,8 @@ class RefundStatusTest {
 
     @Test
     void a_send_that_did_not_get_through_has_no_reads_to_compare() {
-        assertThat(unclear().called("send", "not_sent", 0L).view().totalsAroundSend()).isNull();
+        assertThat(unclear().called("send", "not_sent", 0L).view().totalsAroundSend())
+                .isNull();
     }
 
     private static SampleRefund ready() {

@@ -6,11 +6,11 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.store.batch.Batch;
 import dev.refundfence.store.job.Waits;
 import dev.refundfence.store.query.QueuePositions.QueuePosition;
@@ -19,8 +19,8 @@ import dev.refundfence.store.query.RefundDetails.Claim;
 import dev.refundfence.store.query.RefundDetails.Observation;
 import dev.refundfence.store.query.RefundDetails.Transition;
 import dev.refundfence.store.review.OtherMoney;
-import dev.refundfence.store.review.Reviews.OpenReview;
 import dev.refundfence.store.review.ReviewState;
+import dev.refundfence.store.review.Reviews.OpenReview;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -70,7 +70,8 @@ final class SampleRefund {
         var refund = new SampleRefund(RefundState.READY);
         refund.hold = hold;
         refund.isDisputed = hold == HoldReason.DISPUTED;
-        refund.inboxReason = hold == HoldReason.DISPUTED || hold == HoldReason.APPROVAL ? Waits.waitsForValue(hold) : null;
+        refund.inboxReason =
+                hold == HoldReason.DISPUTED || hold == HoldReason.APPROVAL ? Waits.waitsForValue(hold) : null;
         return refund;
     }
 

@@ -3,9 +3,9 @@ package dev.refundfence.app.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.metrics.ProviderCallObserverTest.SlowGateway;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;

@@ -87,7 +87,8 @@ class RefundMetricsTest {
     @Test
     void send_whose_key_is_too_old_is_counted_whether_the_call_or_the_decision_notices() {
         Fence first = scene.sending();
-        scene.forced.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("no answer")));
+        scene.forced.write(
+                first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("no answer")));
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 
         Fence again = scene.claimed(first.jobId());

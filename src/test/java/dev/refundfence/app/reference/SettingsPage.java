@@ -24,15 +24,8 @@ import java.util.stream.Stream;
 /** Every component of a {@code ConfigurationProperties} record, under the template's longest prefix of its key. */
 final class SettingsPage {
 
-    private static final Map<String, String> MAP_KEYS = Map.of(
-            "providers",
-            "<name>",
-            "dashboards",
-            "<provider>",
-            "roles",
-            "<role>",
-            "callers",
-            "<caller>");
+    private static final Map<String, String> MAP_KEYS =
+            Map.of("providers", "<name>", "dashboards", "<provider>", "roles", "<role>", "callers", "<caller>");
     private static final Map<String, String> CONSTANTS = Map.of("NO_ACCOUNT", ProviderSettings.NO_ACCOUNT);
 
     private record Setting(String key, String usual, String meaning) {}

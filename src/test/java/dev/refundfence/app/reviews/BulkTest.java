@@ -79,7 +79,8 @@ class BulkTest {
 
     private ReviewService.Outcome propose(String key, String version, String resolution) {
         var refund = new Subject.OfRefund(ReviewController.key("desk-shop", key));
-        return bulk.resolve(refund, ResolutionBody.withoutDetails(resolution, version, "ticket 7", "it is back"), "ann");
+        return bulk.resolve(
+                refund, ResolutionBody.withoutDetails(resolution, version, "ticket 7", "it is back"), "ann");
     }
 
     private String approve(String operator, long proposal, String effect) {

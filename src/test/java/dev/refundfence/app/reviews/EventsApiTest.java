@@ -106,7 +106,9 @@ class EventsApiTest {
 
         assertThat(fixture.as("vera").post(REDRIVE, body(dead, "it is back")).brief())
                 .isEqualTo("403 role_missing");
-        assertThat(new OperatorHttpClient(fixture.port(), "", "").get("/operator/v1/events").status())
+        assertThat(new OperatorHttpClient(fixture.port(), "", "")
+                        .get("/operator/v1/events")
+                        .status())
                 .isEqualTo(401);
         assertThat(listed("")).isEqualTo(dead);
     }

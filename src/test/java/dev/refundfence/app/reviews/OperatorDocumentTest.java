@@ -50,7 +50,9 @@ class OperatorDocumentTest {
     @ParameterizedTest
     @ValueSource(strings = {"", ".yaml"})
     void the_document_needs_a_login(String ending) {
-        assertThat(new OperatorHttpClient(fixture.port(), "", "").get(PATH + ending).status())
+        assertThat(new OperatorHttpClient(fixture.port(), "", "")
+                        .get(PATH + ending)
+                        .status())
                 .isEqualTo(401);
     }
 

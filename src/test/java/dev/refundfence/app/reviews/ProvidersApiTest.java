@@ -164,7 +164,11 @@ class ProvidersApiTest {
                 .sql("UPDATE database_identity SET unadopted = TRUE, heartbeat_gap_from = '2026-03-01 22:00:03',"
                         + " heartbeat_gap_until = '2026-03-02 07:00:00'")
                 .update();
-        assertThat(fixture.as("vera").get(LEDGER).body().path("heartbeat_gap_from").toString())
+        assertThat(fixture.as("vera")
+                        .get(LEDGER)
+                        .body()
+                        .path("heartbeat_gap_from")
+                        .toString())
                 .contains("2026-03-01T22:00:03");
         assertThat(put("ann", "{\"sends_paused\":false,\"reason\":\"r\"}")
                         .body()

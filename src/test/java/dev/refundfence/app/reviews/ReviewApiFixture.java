@@ -13,11 +13,11 @@ import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.startup.DatabaseProblems;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
@@ -64,9 +64,9 @@ import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.query.PaymentQueries;
 import dev.refundfence.store.query.RefundQueries;
 import dev.refundfence.store.query.WorkList;
+import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.Resolutions;
 import dev.refundfence.store.review.Reviews;
-import dev.refundfence.store.review.OperatorPermissions;
 import dev.refundfence.store.review.WebhookGaps;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -108,7 +108,8 @@ final class ReviewApiFixture implements AutoCloseable {
     private static final ProviderContract CONTRACT = LEDGER.contract();
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
     private static final OperatorPermissions STAFF = StoreFixture.staff(
-            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)), Map.of("TWD", 1000L));
+            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)),
+            Map.of("TWD", 1000L));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();

@@ -138,7 +138,9 @@ class ReviewApiTest {
         assertThat(fixture.as("vera").get("/operator/v1/nothing").brief()).isEqualTo("404 not_found");
         assertThat(wrongMethod.brief()).isEqualTo("405 method_not_allowed");
         assertThat(wrongMethod.raw().headers().firstValue("Allow")).hasValue("POST");
-        assertThat(new OperatorHttpClient(fixture.port(), "", "").get("/webhooks/ledger").brief())
+        assertThat(new OperatorHttpClient(fixture.port(), "", "")
+                        .get("/webhooks/ledger")
+                        .brief())
                 .isEqualTo("404 not_found");
     }
 

@@ -273,7 +273,8 @@ class StatementTest {
         var content = new SettlementFile.Content(
                 "cards", ACCOUNT, Sha256.hex(text), "stripe", "", lines, ago(11), ago(11), null, null);
         long id = files.beginUpload(content, "ann").id();
-        files.addLines(id, 0, List.of(new SettlementLine(2, null, firstId, TEN_EUROS, SettlementLine.Status.SUCCEEDED)));
+        files.addLines(
+                id, 0, List.of(new SettlementLine(2, null, firstId, TEN_EUROS, SettlementLine.Status.SUCCEEDED)));
         fixture.sql
                 .sql("UPDATE settlement_files SET progress_at = progress_at - INTERVAL 2 MINUTE WHERE id = " + id)
                 .update();

@@ -9,8 +9,8 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.core.Money;
-import dev.refundfence.services.Stack;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
@@ -35,7 +35,8 @@ class ApprovalIT {
     @Test
     void large_refunds_of_both_kinds_of_caller_wait_until_they_are_approved_rejected_or_cancelled() throws Exception {
         STRIPE.capture("pi_large", 90_000, "chf");
-        shop.register("large", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));
+        shop.register(
+                "large", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_large"), new Money(90_000, "CHF"));
         IntakeClient.Response overHttp =
                 caller.post("/v1/refunds", "yes", IntakeClient.refundBody("large", 5_001, "CHF"));
         shop.refunds().request(new NewRefund("no", "large", new Money(5_002, "CHF")));

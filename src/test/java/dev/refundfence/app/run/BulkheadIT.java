@@ -69,7 +69,8 @@ class BulkheadIT {
 
     @Test
     void a_provider_with_many_webhooks_leaves_connections_to_the_others() throws SQLException {
-        SHOP.register("hooked", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_hooked"), new Money(100, "EUR"));
+        SHOP.register(
+                "hooked", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_hooked"), new Money(100, "EUR"));
         String event = """
                 {"id":"evt_hooked%1$d","type":"charge.dispute.created",
                 "data":{"object":{"id":"dp_hooked%1$d","payment_intent":"pi_hooked","status":"needs_response"}}}""";

@@ -88,7 +88,8 @@ class ClosingTheDayIT {
         Path report = report("inreport", "refund", "-7.00");
 
         SHOP.awaitZero(
-                "open differences", () -> refunds("settlement", "stripe", report).endsWith("exit 0") ? 0 : 1);
+                "open differences",
+                () -> refunds("settlement", "stripe", report).endsWith("exit 0") ? 0 : 1);
 
         assertThat(new OperatorProbe(SharedStack.STACK)
                         .get("/orphans?limit=500")
@@ -101,7 +102,9 @@ class ClosingTheDayIT {
     private static void capture(String name) {
         STRIPE.capture("pi_" + name, 3000, "eur");
         SHOP.register(
-                "pay-" + name, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + name), new Money(3000, "EUR"));
+                "pay-" + name,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + name),
+                new Money(3000, "EUR"));
     }
 
     private Path report(String name, String category, String gross) throws IOException {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.services.StackOperators.Operator;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -241,6 +241,7 @@ class DeskFindIT {
                 .hasSize(2)
                 .last()
                 .asString()
-                .endsWith("+08:00," + operator.name() + ",restart_workflow,,boutique,return-7733,12800,JPY,'@" + SCRIPT + ",,");
+                .endsWith("+08:00," + operator.name() + ",restart_workflow,,boutique,return-7733,12800,JPY,'@" + SCRIPT
+                        + ",,");
     }
 }

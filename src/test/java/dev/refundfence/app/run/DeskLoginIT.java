@@ -120,9 +120,11 @@ class DeskLoginIT {
             ann.logIn(stack.operators().first());
             List<Cookie> own = cookies.cookies();
 
-            cookies.addCookies(
-                    List.of(planted("desk-session", "x", "/desk/reconciliation"), planted("desk-session", "x", "/desk/logout")));
-            assertThat(ann.open("/desk/reconciliation/statement.txt?id=1").text()).startsWith("Your browser sent two logins");
+            cookies.addCookies(List.of(
+                    planted("desk-session", "x", "/desk/reconciliation"),
+                    planted("desk-session", "x", "/desk/logout")));
+            assertThat(ann.open("/desk/reconciliation/statement.txt?id=1").text())
+                    .startsWith("Your browser sent two logins");
             ann.open("/desk/zone").press("Log out");
             cookies.addCookies(own);
             assertThat(ann.open("/desk/zone").text()).contains("Your session has ended.");

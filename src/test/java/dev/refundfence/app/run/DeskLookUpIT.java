@@ -140,7 +140,8 @@ class DeskLookUpIT {
                 .doesNotContain("Update from", "local:");
         assertThat(ann.open("/desk/find?q=lamp-4").text())
                 .contains("Given back in EUR €0.00", "Refunded earlier by another system €40.00");
-        assertThat(ann.open("/desk/find?caller=antiques&when=given_back").text()).doesNotContain("old-1", "old-2");
+        assertThat(ann.open("/desk/find?caller=antiques&when=given_back").text())
+                .doesNotContain("old-1", "old-2");
     }
 
     private static String lookUp(String id, String shop, String order) {

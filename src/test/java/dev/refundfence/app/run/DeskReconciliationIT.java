@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.services.Stack;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,8 @@ class DeskReconciliationIT {
                     .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
             assertThat(ann.download("Download the statement")).contains("Nothing is open.");
             assertThat(ann.follow("Reconciliation").assertAccessible().text()).contains("payout.csv Stripe");
-            assertThat(ann.open("/desk/refund?caller=" + CALLER + "&key=closing2").text())
+            assertThat(ann.open("/desk/refund?caller=" + CALLER + "&key=closing2")
+                            .text())
                     .contains("A settlement file has €51.00 for this refund");
             assertThat(ann.follow("Audit log").text()).contains("payout.csv", "ticket 4711");
         }
@@ -112,7 +113,9 @@ class DeskReconciliationIT {
         try (Shop shop = Shop.at(STACK, CALLER)) {
             STRIPE.capture("pi_" + key, 1500, "eur");
             shop.register(
-                    "pay-" + key, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + key), new Money(1500, "EUR"));
+                    "pay-" + key,
+                    new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + key),
+                    new Money(1500, "EUR"));
             shop.refunds().request(new NewRefund(key, "pay-" + key, new Money(1500, "EUR")));
             shop.awaitState(key, "succeeded");
             return shop.refunds().status(key).orElseThrow().providerRefundId();

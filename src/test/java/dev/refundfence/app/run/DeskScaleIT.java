@@ -218,7 +218,8 @@ class DeskScaleIT {
     @Timeout(600)
     void statement_of_a_day_after_forty_others_is_a_small_page() throws Exception {
         for (int i = 0; i < TRIES; i++) {
-            assertThat(slowPage("/desk/reconciliation/statement?id=1")).contains("differences are open", "Another amount");
+            assertThat(slowPage("/desk/reconciliation/statement?id=1"))
+                    .contains("differences are open", "Another amount");
         }
     }
 

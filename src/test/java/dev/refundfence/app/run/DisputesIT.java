@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
-import dev.refundfence.services.Stack;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
@@ -92,7 +92,10 @@ class DisputesIT {
 
     private static void takes(String payment) {
         STRIPE.capture("pi_" + payment, 10_000, "eur");
-        SHOP.register(payment, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment), new Money(10_000, "EUR"));
+        SHOP.register(
+                payment,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment),
+                new Money(10_000, "EUR"));
     }
 
     private static void tell(String change, String payment, String status, long amount) {

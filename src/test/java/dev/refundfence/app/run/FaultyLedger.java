@@ -1,9 +1,9 @@
 package dev.refundfence.app.run;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -87,7 +87,10 @@ record FaultyLedger(String caller, RestClient http) {
 
     /** Changes a refund at the ledger: {@code ok} or {@code failed} for a pending one, {@code return} for a booked one. */
     void changeRefund(String operationKey, String change) {
-        call(HttpMethod.POST, "/status-changes", Map.of("caller", "refunds", "tx_id", keyOf(operationKey), "change", change));
+        call(
+                HttpMethod.POST,
+                "/status-changes",
+                Map.of("caller", "refunds", "tx_id", keyOf(operationKey), "change", change));
     }
 
     /** What really moved under the refund's key, as {@code REFUND 1 x 1500}; empty if nothing did. */

@@ -2,8 +2,8 @@ package dev.refundfence.app.run;
 
 import dev.refundfence.core.Worded;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.RefundTransitions;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.store.database.Transactions;

@@ -3,11 +3,11 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.Providers;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.Fence;
@@ -61,7 +61,8 @@ class LateWorkerIT {
     void a_worker_that_stalls_after_its_send_cannot_write_and_its_reply_is_kept_as_evidence() {
         ProviderGateway ledger = providers.get("ledger");
         Held held = claimed();
-        var begun = (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, ledger::render);
+        var begun =
+                (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, ledger::render);
         ProviderGateway.ProviderResult reply = ledger.send(begun.send(), begun.sending());
 
         forceTakeoverAndAwaitSuccess(held);

@@ -28,7 +28,9 @@ record LostCommits(SchemaAccess schema) {
         try (var pool = Databases.pool(owner, "lose", 1)) {
             new Transactions(pool).write(sql -> {
                 long job = sql.fetchSingle(
-                                "SELECT id FROM refund_jobs WHERE caller = ? AND operation_key = ?", caller, operationKey)
+                                "SELECT id FROM refund_jobs WHERE caller = ? AND operation_key = ?",
+                                caller,
+                                operationKey)
                         .get(0, Long.class);
                 TABLES.forEach(table -> sql.execute("DELETE FROM " + table + " WHERE job_id = ?", job));
                 sql.execute(

@@ -3,14 +3,14 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import java.time.Duration;

@@ -3,13 +3,13 @@ package dev.refundfence.app.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.job.Claims;
 import dev.refundfence.store.payment.Payment;
@@ -140,7 +140,9 @@ class OptionalProviderDataIT {
         String id = ecpay.paymentId(PAYMENTS.incrementAndGet());
         ecpay.capture(id, 100_000, "TWD");
         SHOP.register(
-                "no-gwsr", new Payment.ProviderRef("ecpay", ecpay.settings().get("account"), id), new Money(100_000, "TWD"));
+                "no-gwsr",
+                new Payment.ProviderRef("ecpay", ecpay.settings().get("account"), id),
+                new Money(100_000, "TWD"));
 
         SHOP.refunds().request(new NewRefund("no-gwsr", "no-gwsr", new Money(30_000, "TWD")));
 
@@ -152,7 +154,10 @@ class OptionalProviderDataIT {
     private static String subscription() {
         String sale = PAYPAL.paymentId(PAYMENTS.incrementAndGet());
         PAYPAL.captureSale(sale, 9_000, "EUR");
-        SHOP.register(sale, new Payment.ProviderRef("paypal", PAYPAL.settings().get("account"), sale), new Money(9_000, "EUR"));
+        SHOP.register(
+                sale,
+                new Payment.ProviderRef("paypal", PAYPAL.settings().get("account"), sale),
+                new Money(9_000, "EUR"));
         return sale;
     }
 
@@ -191,8 +196,9 @@ class OptionalProviderDataIT {
 
     private static boolean isReadAfterItsHint(String sale) {
         return SHOP.updates
-                        .sql("SELECT COUNT(*) FROM outflows WHERE caller = ? AND payment_id = ? AND kind = 'unexplained'"
-                                + " AND (attempt > 3 OR state = 'reversed')")
+                        .sql(
+                                "SELECT COUNT(*) FROM outflows WHERE caller = ? AND payment_id = ? AND kind = 'unexplained'"
+                                        + " AND (attempt > 3 OR state = 'reversed')")
                         .params(CALLER, sale)
                         .query(Long.class)
                         .single()

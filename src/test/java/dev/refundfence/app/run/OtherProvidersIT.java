@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.Webhook;
 import dev.refundfence.store.payment.Payment;
 import java.net.URI;
@@ -180,7 +180,8 @@ class OtherProvidersIT {
         var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
         var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
         early.tell(adyen.event("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
-        shop.register(early.name, new Payment.ProviderRef("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
+        shop.register(
+                early.name, new Payment.ProviderRef("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
         Scene partly = Scene.at("adyen", "partly");
         partly.tell(adyen.event("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
         partly.tell(aMinuteLater(

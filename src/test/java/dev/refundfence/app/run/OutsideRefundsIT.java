@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.core.Money;
-import dev.refundfence.services.Stack;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -95,7 +95,10 @@ class OutsideRefundsIT {
 
     private static void takes(String payment) {
         STRIPE.capture("pi_" + payment, 10_000, "eur");
-        SHOP.register(payment, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment), new Money(10_000, "EUR"));
+        SHOP.register(
+                payment,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment),
+                new Money(10_000, "EUR"));
     }
 
     private static void tell(String type, String payment) {

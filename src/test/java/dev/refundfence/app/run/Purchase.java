@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.intake.IntakeClient.Response;
-import dev.refundfence.services.Stack;
-import dev.refundfence.fake.Request;
 import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.Request;
+import dev.refundfence.services.Stack;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -9,9 +9,9 @@ import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
@@ -166,7 +166,8 @@ class RealCasesIT {
     void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws Exception {
         STRIPE.refuseNext("pi_before", NO_MONEY);
         refund("before", "manual_review");
-        owner().sql("UPDATE refund_jobs SET operation_key = 'after' WHERE caller = 'cases' AND operation_key = 'before'")
+        owner().sql(
+                        "UPDATE refund_jobs SET operation_key = 'after' WHERE caller = 'cases' AND operation_key = 'before'")
                 .update();
         resolve("after", "confirm_nothing_moved", "", "release 15.00 EUR");
         WorkflowStub stale = SHOP.temporal.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
@@ -217,7 +218,10 @@ class RealCasesIT {
 
     private static void takes(String payment) {
         STRIPE.capture("pi_" + payment, 3000, "eur");
-        SHOP.register(payment, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment), new Money(3000, "EUR"));
+        SHOP.register(
+                payment,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment),
+                new Money(3000, "EUR"));
     }
 
     private static void refund(String key, String until) {

@@ -106,7 +106,8 @@ abstract class RefundClientSuite {
         var both = new NewPayment(id + 2, "ledger", first.providerPaymentId(), euros(100));
         refunds.register(first);
 
-        assertThat(List.of(refunds.register(both), refunds.register(first))).containsOnly(new Registration.AlreadyRegistered());
+        assertThat(List.of(refunds.register(both), refunds.register(first)))
+                .containsOnly(new Registration.AlreadyRegistered());
 
         assertThat(refusal(new NewRefund(id, first, euros(101)))).isEqualTo("exceeds_refundable");
         assertThat(refunds.request(new NewRefund(id + 2, first, euros(100)))).isEqualTo(new Acceptance.Accepted());

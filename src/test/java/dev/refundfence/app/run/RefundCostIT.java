@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.run.StatementLog.Statement;
 import dev.refundfence.app.run.StatementLog.Transaction;
 import dev.refundfence.app.stripe.StripeAccount;
-import dev.refundfence.services.Stack;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -303,7 +303,8 @@ class RefundCostIT {
     }
 
     private static Pattern namesOf(String name) {
-        String ofRefund = " FROM refund_jobs j %s WHERE j.caller = '" + CALLER + "' AND j.operation_key = '" + name + "'";
+        String ofRefund =
+                " FROM refund_jobs j %s WHERE j.caller = '" + CALLER + "' AND j.operation_key = '" + name + "'";
         List<String> names = new ArrayList<>(List.of(name));
         for (String query : List.of(
                 "SELECT CONCAT('refund_jobs`?[.]`?id`? = ', j.id)" + ofRefund.formatted(""),

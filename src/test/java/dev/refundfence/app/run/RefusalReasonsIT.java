@@ -90,7 +90,10 @@ class RefusalReasonsIT {
 
         assertThat(scene.awaitDecision()).isEqualTo("manual_review refusal_unclear");
         assertThat(scene.page(desk)).contains("a_new_code", "Ask the bank.");
-        assertThat(OPERATORS.get("/refunds/" + CALLER + "/" + scene.name()).raw().body())
+        assertThat(OPERATORS
+                        .get("/refunds/" + CALLER + "/" + scene.name())
+                        .raw()
+                        .body())
                 .contains("\"detail\":\"a_new_code\",\"reason\":\"Ask the bank.\"");
         assertThat(OPERATORS
                         .propose(CALLER, scene.name(), "paid_another_way", "")

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.services.Stack;
 import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.services.Stack;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.List;

@@ -7,10 +7,10 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.store.database.ObservedApplication;
 import dev.refundfence.store.payment.Payment;
 import java.io.IOException;
@@ -77,7 +77,8 @@ class SilentProviderIT {
     @Test
     void refunds_of_one_provider_close_while_all_calls_to_another_hang() throws InterruptedException {
         stripe.capture("pi_silent", SILENT, "eur");
-        shop.register("silent", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_silent"), new Money(SILENT, "EUR"));
+        shop.register(
+                "silent", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_silent"), new Money(SILENT, "EUR"));
         shop.capture("other", OTHERS, "EUR");
         observer.respondWith(this::silence);
 

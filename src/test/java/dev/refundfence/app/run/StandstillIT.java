@@ -2,8 +2,8 @@ package dev.refundfence.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.metrics.StandstillMonitor;
 import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.metrics.StandstillMonitor;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

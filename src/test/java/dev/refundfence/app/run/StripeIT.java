@@ -7,9 +7,9 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.services.Stack;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
 import dev.refundfence.store.payment.Payment;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -231,7 +231,9 @@ class StripeIT {
     private static void takes(String key, long captured) {
         stripe.capture("pi_" + key, captured, "eur");
         shop.register(
-                "pay-" + key, new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + key), new Money(captured, "EUR"));
+                "pay-" + key,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + key),
+                new Money(captured, "EUR"));
     }
 
     private static void asks(String key) {

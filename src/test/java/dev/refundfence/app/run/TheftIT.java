@@ -80,7 +80,8 @@ class TheftIT {
         victim.captureAtLedger("loot-1", 1500, "TWD");
         RefundClient impostor = new TemporalRefundClient(victim.temporal, "victim", SharedStack.SECRET + "thief");
         NewRefund request = new NewRefund("loot-1", "loot-1", new Money(600, "TWD"));
-        var unsignedPayment = new PaymentRequest("victim", "loot-1", "ledger", null, "wallet-loot-1/loot-1", 1500, "TWD");
+        var unsignedPayment =
+                new PaymentRequest("victim", "loot-1", "ledger", null, "wallet-loot-1/loot-1", 1500, "TWD");
 
         assertThat(unsigned("PaymentWorkflow", "payment/loot-1", unsignedPayment, RegisterResult.class)
                         .code())
@@ -114,8 +115,8 @@ class TheftIT {
         victim.capture("loot-4", 1500, "TWD");
         victim.refunds().request(new NewRefund("loot-4", "loot-4", new Money(100, "TWD")));
         NewRefund other = new NewRefund("loot-4", "loot-4", new Money(999, "TWD"));
-        ValidRefundRequest request = ((RefundRequestValidator.Parsed)
-                        RefundRequestValidator.parse(new RefundRequest("victim", "loot-4", "loot-4", 999, "TWD", null, null)))
+        ValidRefundRequest request = ((RefundRequestValidator.Parsed) RefundRequestValidator.parse(
+                        new RefundRequest("victim", "loot-4", "loot-4", 999, "TWD", null, null)))
                 .request();
         RefundRequest stored = RefundRequest.keyOnly("victim", "loot-4");
         victim.refunds().await("loot-4", Duration.ofMinutes(1));

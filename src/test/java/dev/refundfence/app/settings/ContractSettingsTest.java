@@ -46,7 +46,8 @@ class ContractSettingsTest {
     void batch_is_moved_or_taken_away() {
         assertThat(with("no-sends", "01:00-01:30 UTC"))
                 .isEqualTo(new AccountTerms(
-                        false, new AccountTerms.DailyWindow(LocalTime.of(1, 0), LocalTime.of(1, 30), ZoneId.of("UTC"))));
+                        false,
+                        new AccountTerms.DailyWindow(LocalTime.of(1, 0), LocalTime.of(1, 30), ZoneId.of("UTC"))));
         assertThat(with("no-sends", "none").noSends()).isNull();
     }
 

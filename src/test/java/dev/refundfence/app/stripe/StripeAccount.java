@@ -1,7 +1,7 @@
 package dev.refundfence.app.stripe;
 
-import dev.refundfence.services.StackPlan;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.StackPlan;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;

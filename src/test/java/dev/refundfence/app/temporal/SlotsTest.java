@@ -14,8 +14,10 @@ class SlotsTest {
     @Test
     void provider_that_answers_nothing_fills_its_own_slots_and_no_more() {
         // Three seconds to connect, three to read, and the burst.
-        assertThat(TemporalConfiguration.maxCallsInFlight(LedgerContract.DEFAULT, 100)).isEqualTo(700);
-        assertThat(TemporalConfiguration.maxCallsInFlight(LedgerContract.DEFAULT, 0.5)).isEqualTo(4);
+        assertThat(TemporalConfiguration.maxCallsInFlight(LedgerContract.DEFAULT, 100))
+                .isEqualTo(700);
+        assertThat(TemporalConfiguration.maxCallsInFlight(LedgerContract.DEFAULT, 0.5))
+                .isEqualTo(4);
     }
 
     /** Without this, all providers would share the SDK's default of 200 slots. */

@@ -3,12 +3,12 @@ package dev.refundfence.app.temporal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.activity.CallerSteps;
-import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.ProviderCall;
 import dev.refundfence.activity.Providers;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RefundRequests;
 import dev.refundfence.activity.Registrations;
+import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.ValidRefundRequest;

@@ -3,10 +3,10 @@ package dev.refundfence.app.webhook;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.app.webhook.RelayConfiguration.OutboxSource;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.WebhookSender;
@@ -47,7 +47,10 @@ final class OutboxScene implements AutoCloseable {
     void acceptedAndCancelled(String key) {
         new PaymentIntake(transactions)
                 .register(new Payment(
-                        SHOP, "pay-" + key, new Payment.ProviderRef("ledger", "default", "w/" + key), new Money(1500, "TWD")));
+                        SHOP,
+                        "pay-" + key,
+                        new Payment.ProviderRef("ledger", "default", "w/" + key),
+                        new Money(1500, "TWD")));
         RefundKey refund = new RefundKey(SHOP, new OperationKey(key));
         StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT)
                 .accept(new ValidRefundRequest(

@@ -1,8 +1,8 @@
 package dev.refundfence.refund;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.Caller;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param earlierRefunds what other systems have refunded of it; no two have the same key or id
  */
 public record ValidPaymentRequest(
-        Caller caller, String paymentId, ProviderRef providerRef, @Nullable Money captured, List<EarlierRefund> earlierRefunds) {
+        Caller caller,
+        String paymentId,
+        ProviderRef providerRef,
+        @Nullable Money captured,
+        List<EarlierRefund> earlierRefunds) {
 
     public ValidPaymentRequest {
         earlierRefunds = List.copyOf(earlierRefunds);

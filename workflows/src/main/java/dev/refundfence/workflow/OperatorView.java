@@ -89,7 +89,8 @@ final class OperatorView {
         Duration due = status.dueIn();
         if (due == null) {
             boolean held = status.state() == RefundState.READY;
-            updateAndUpsert(status, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
+            updateAndUpsert(
+                    status, held ? "send, when it is no longer held" : "a person's resolution, or new evidence");
             return;
         }
         String nextStep = status.state() == RefundState.RUNNING
@@ -98,8 +99,9 @@ final class OperatorView {
                         + (status.reason() == null ? "" : " (" + OperatorText.oneLine(status.reason()) + ")");
         Instant at =
                 Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(due).truncatedTo(ChronoUnit.SECONDS);
-        String when =
-                due.isZero() ? "when the dispatcher admits it" : "at " + at + " (in " + OperatorText.formatDuration(due) + ")";
+        String when = due.isZero()
+                ? "when the dispatcher admits it"
+                : "at " + at + " (in " + OperatorText.formatDuration(due) + ")";
         updateAndUpsert(status, nextStep + ", " + when);
     }
 
@@ -133,8 +135,8 @@ final class OperatorView {
 
     /** The run's memo. Continue-as-new must pass it on, because Temporal carries over only search attributes. */
     Map<String, Object> memo() {
-        String line = current.state() + ", attempt " + current.attempt() + "; asked: " + lastCall + "; heard: " + lastOutcome
-                + "; decided: " + decided + "; next: " + next;
+        String line = current.state() + ", attempt " + current.attempt() + "; asked: " + lastCall + "; heard: "
+                + lastOutcome + "; decided: " + decided + "; next: " + next;
         return RefundStarts.memo(title, cancelRefused ? RefundStarts.CANCEL_REFUSED + " Now " + line : line);
     }
 
@@ -151,7 +153,8 @@ final class OperatorView {
                 "\n",
                 cancelRefused ? "**" + RefundStarts.CANCEL_REFUSED + "**\n\n" + title : title,
                 "",
-                "**" + current.state() + "**, attempt " + current.attempt() + (refund == null ? "" : ", " + refund.provider()),
+                "**" + current.state() + "**, attempt " + current.attempt()
+                        + (refund == null ? "" : ", " + refund.provider()),
                 "",
                 "- asked: " + lastCall,
                 "- heard: " + lastOutcome,

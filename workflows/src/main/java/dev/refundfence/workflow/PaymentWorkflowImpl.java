@@ -23,7 +23,8 @@ public final class PaymentWorkflowImpl implements PaymentWorkflow {
         // Without an amount or with earlier refunds, the provider is asked, which may be slow. Other registrations keep
         // the short time-out, because a dead worker's activity is retried only after it.
         if (request.capturedMinor() == null
-                || (request.earlierRefunds() != null && !request.earlierRefunds().isEmpty())) {
+                || (request.earlierRefunds() != null
+                        && !request.earlierRefunds().isEmpty())) {
             options.setStartToCloseTimeout(RefundSteps.INTAKE_TIMEOUT);
         }
         return Workflow.newActivityStub(PaymentActivity.class, options.build()).register(request);

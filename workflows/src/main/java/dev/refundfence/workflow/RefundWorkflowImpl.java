@@ -1,8 +1,8 @@
 package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.RefundSteps.call;
-import static dev.refundfence.workflow.RefundSteps.regularStep;
 import static dev.refundfence.workflow.RefundSteps.localStep;
+import static dev.refundfence.workflow.RefundSteps.regularStep;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
@@ -78,7 +78,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private ClaimAnswer claim(RefundKey key) {
         // Temporal delivers the response to an update when the workflow task ends. A regular activity ends that task,
         // so that a waiting caller gets its response before the provider is called.
-        RefundActivities steps = requests.prepareClaim() ? regularStep("claim, after answering the caller") : localStep("claim");
+        RefundActivities steps =
+                requests.prepareClaim() ? regularStep("claim, after answering the caller") : localStep("claim");
         return steps.claim(key, Workflow.randomUUID());
     }
 
@@ -142,7 +143,8 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private RefundResult acceptAndProcess() {
         RefundResult refused = requests.acceptOwnRequest();
         return refused == null
-                ? processUntilClosed(Objects.requireNonNull(RefundRequestValidator.keyIfKeyOnly(requests.keyOnlyRequest())))
+                ? processUntilClosed(
+                        Objects.requireNonNull(RefundRequestValidator.keyIfKeyOnly(requests.keyOnlyRequest())))
                 : view.showRefusal(refused);
     }
 

@@ -56,7 +56,9 @@ final class RunMessages {
         inputAnswer.complete(store(input));
         // Go on even if the input was refused, when an update or an HTTP request has stored another request under this
         // key meanwhile.
-        return isUnchangedSinceClaim() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null ? ClientResults.resultWithoutProcessing(inputAnswer.get()) : null;
+        return isUnchangedSinceClaim() || RefundRequestValidator.keyIfKeyOnly(keyOnlyRequest()) == null
+                ? ClientResults.resultWithoutProcessing(inputAnswer.get())
+                : null;
     }
 
     AcceptAnswer accept(RefundRequest request) {
@@ -85,8 +87,8 @@ final class RunMessages {
         }
         acceptsInProgress++;
         try {
-            AcceptAnswer answer =
-                    acceptStep("accept " + RefundRequestValidator.describe(request)).accept(request);
+            AcceptAnswer answer = acceptStep("accept " + RefundRequestValidator.describe(request))
+                    .accept(request);
             woken |= ClientResults.isStored(answer);
             view.showAccepted(answer);
             return answer;
@@ -98,7 +100,8 @@ final class RunMessages {
     CancelAnswer cancel(@Nullable String signature) {
         // Wait for running acceptances. A cancel that overtook one would find no row, and the refund would be sent.
         Workflow.await(() -> acceptsInProgress == 0 && (inputAnswer == null || inputAnswer.isCompleted()));
-        CancelAnswer answer = localStep("cancel " + RefundRequestValidator.describe(keyOnlyRequest())).cancel(keyOnlyRequest().signed(signature));
+        CancelAnswer answer = localStep("cancel " + RefundRequestValidator.describe(keyOnlyRequest()))
+                .cancel(keyOnlyRequest().signed(signature));
         if (answer instanceof CancelAnswer.Cancelled done) {
             view.update(done.status(), "claim");
             woken = true;

@@ -3,10 +3,10 @@ package dev.refundfence.refund;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,13 +15,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What makes two requests the same, and the values that are stored with a refund. */
 class RefundValuesTest {
 
-    private static ValidRefundRequest request(String paymentId, long minor, String currency, ValidRefundRequest.Extras extras) {
+    private static ValidRefundRequest request(
+            String paymentId, long minor, String currency, ValidRefundRequest.Extras extras) {
         RefundKey key = new RefundKey(new Caller("shop"), new OperationKey("refund-1"));
         return new ValidRefundRequest(key, paymentId, new Money(minor, currency), extras);
     }
 
     private static String hash(String paymentId, long minor, String currency) {
-        return request(paymentId, minor, currency, ValidRefundRequest.Extras.NONE).hash();
+        return request(paymentId, minor, currency, ValidRefundRequest.Extras.NONE)
+                .hash();
     }
 
     // Computed by Python: sha256 of payment, NUL, amount, NUL, currency.

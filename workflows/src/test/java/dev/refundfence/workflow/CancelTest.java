@@ -51,7 +51,8 @@ class CancelTest {
         assertThat(fixture.result()).isEqualTo(new RefundResult("cancelled", null, null));
         assertThat(script.asked("cancel"))
                 .containsExactly(RefundRequest.keyOnly("shop", fixture.key)
-                        .signed(ScriptedWorkers.SIGNER.signCancel(fixture.parsed().key())));
+                        .signed(ScriptedWorkers.SIGNER.signCancel(
+                                fixture.parsed().key())));
     }
 
     @Test
@@ -77,7 +78,8 @@ class CancelTest {
     @ValueSource(booleans = {true, false})
     void a_cancel_does_not_overtake_an_acceptance(boolean ofTheRunsOwnRequest) {
         script.on("accept", databaseDown(DAY)).on("claim", databaseDown(DAY));
-        WorkflowStub run = fixture.start(ofTheRunsOwnRequest ? fixture.request : RefundRequest.keyOnly("shop", fixture.key));
+        WorkflowStub run =
+                fixture.start(ofTheRunsOwnRequest ? fixture.request : RefundRequest.keyOnly("shop", fixture.key));
         run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.request);
 
         run.startUpdate("cancel", WorkflowUpdateStage.ACCEPTED, CancelResult.class, "signature");

@@ -57,9 +57,10 @@ class MalformedInputTest {
         script.stored(inReview());
         WorkflowStub run = fixture.start(fixture.request);
 
-        refundRequests().forEach(request -> assertThat(
-                        run.update("accept", AcceptResult.class, request).answer())
-                .isEqualTo("refused"));
+        refundRequests()
+                .forEach(request -> assertThat(run.update("accept", AcceptResult.class, request)
+                                .answer())
+                        .isEqualTo("refused"));
         assertThat(run.update("accept", AcceptResult.class).answer()).isEqualTo("refused");
         assertThatThrownBy(() -> run.update("cancel", CancelResult.class, Map.of()))
                 .isInstanceOf(WorkflowUpdateException.class);

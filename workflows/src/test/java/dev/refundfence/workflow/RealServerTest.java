@@ -42,8 +42,8 @@ class RealServerTest {
     @Test
     void a_payment_is_registered() throws IOException {
         script.on("register", RegisterResult.of(RegisterResult.REGISTERED));
-        WorkflowStub run =
-                start("PaymentWorkflow", new PaymentRequest("shop", "pay-1001", "ledger", null, "debit-1", 5000, "EUR"));
+        WorkflowStub run = start(
+                "PaymentWorkflow", new PaymentRequest("shop", "pay-1001", "ledger", null, "debit-1", 5000, "EUR"));
 
         assertThat(run.getResult(RegisterResult.class).answer()).isEqualTo(RegisterResult.REGISTERED);
         Histories.recordIfAsked("payment.json", history(run));

@@ -2,11 +2,11 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.workflow.contract.RequestSigner;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.RequestSigner;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.activity.Activity;

@@ -125,7 +125,8 @@ final class WorkflowFixture implements AutoCloseable {
     }
 
     private ValidRefundRequest parsed(long amountMinor) {
-        return ((RefundRequestValidator.Parsed) RefundRequestValidator.parse(RefundRequest.of("shop", key, "pay-1001", amountMinor, "EUR")))
+        return ((RefundRequestValidator.Parsed)
+                        RefundRequestValidator.parse(RefundRequest.of("shop", key, "pay-1001", amountMinor, "EUR")))
                 .request();
     }
 

@@ -2,11 +2,11 @@ package dev.refundfence.store.batch;
 
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
@@ -183,7 +183,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
     }
 
     /** Saves the row. Pauses the batch if a line has hit the daily limit, and ends that pause if none has. */
-    private static void saveWithDailyLimitPause(DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
+    private static void saveWithDailyLimitPause(
+            DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
         if (overLimit != null && BatchRows.state(row) == Batch.State.RUNNING) {
             BatchRows.changeToPaused(sql, row, Batch.PauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
         } else if (overLimit == null && BatchRows.pause(row) == Batch.PauseReason.DAILY_LIMIT) {

@@ -3,13 +3,13 @@ package dev.refundfence.store.batch;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.BATCH_LINES;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.schema.tables.records.BatchesRecord;
@@ -22,8 +22,8 @@ import dev.refundfence.store.intake.RefundIntake;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -221,7 +221,8 @@ final class BatchCheck {
     /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as refused and returns null. */
     private @Nullable Long resolveAmountAll(Entry payment, BatchVerdictsRecord verdict) {
         if (payment.books == null) {
-            Optional<StoredPayment> shown = paymentOrRefuse(providers.previewBalance(PaymentTables.toPayment(payment.row)), verdict);
+            Optional<StoredPayment> shown =
+                    paymentOrRefuse(providers.previewBalance(PaymentTables.toPayment(payment.row)), verdict);
             if (shown.isEmpty()) {
                 return null;
             }
@@ -257,7 +258,8 @@ final class BatchCheck {
         totals.put(
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
-        verdict.setVerdict((payments.looksRepeated(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY).word());
+        verdict.setVerdict(
+                (payments.looksRepeated(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY).word());
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);

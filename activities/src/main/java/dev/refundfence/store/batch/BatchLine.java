@@ -24,7 +24,8 @@ public sealed interface BatchLine {
      * @param code a stable word of at most 32 characters, by which the desk translates the error
      * @param message names the column and the fix
      */
-    record Invalid(long number, List<String> cells, @Nullable OperationKey key, String code, String message)
+    record Invalid(
+            long number, List<String> cells, @Nullable OperationKey key, String code, String message)
             implements BatchLine {}
 
     /**

@@ -157,7 +157,9 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         Instant now = DatabaseClock.read(sql);
         Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(RATE_WINDOW)));
         int ended = sql.fetchCount(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"), isClosedRefundOf(row.getId()), REFUND_JOBS.CLOSED_AT.gt(since));
+                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                isClosedRefundOf(row.getId()),
+                REFUND_JOBS.CLOSED_AT.gt(since));
         int payable = BatchRows.totals(row).stream().mapToInt(Total::lines).sum();
         Duration each = ended > BatchRows.TRIAL_LINES
                 ? Duration.between(since, now).dividedBy(ended)

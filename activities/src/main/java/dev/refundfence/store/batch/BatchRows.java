@@ -59,7 +59,8 @@ final class BatchRows {
         row.update();
     }
 
-    static void changeToPaused(DSLContext sql, BatchesRecord row, Batch.PauseReason pause, String actor, @Nullable String note) {
+    static void changeToPaused(
+            DSLContext sql, BatchesRecord row, Batch.PauseReason pause, String actor, @Nullable String note) {
         row.setPause(pause.word());
         changeState(sql, row, Batch.State.PAUSED, actor, note);
     }

@@ -57,7 +57,8 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         if (epoch > row.getEpoch()) {
             return pause(Batch.PauseReason.FAILOVER, null);
         }
-        if (pause == Batch.PauseReason.LOW_BALANCE && LowBalances.providerLackingBalance(sql, row.getId(), Instant.EPOCH) == null) {
+        if (pause == Batch.PauseReason.LOW_BALANCE
+                && LowBalances.providerLackingBalance(sql, row.getId(), Instant.EPOCH) == null) {
             BatchRows.changeState(sql, row, Batch.State.RUNNING, Transitions.SYSTEM_ACTOR, null);
             return true;
         }

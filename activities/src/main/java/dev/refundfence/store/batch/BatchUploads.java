@@ -3,9 +3,9 @@ package dev.refundfence.store.batch;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.BATCH_LINES;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.schema.tables.records.BatchesRecord;
 import dev.refundfence.sql.DuplicateKeyException;

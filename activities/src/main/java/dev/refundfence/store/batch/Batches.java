@@ -117,19 +117,22 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
                 return refuse(RefusalReason.NOT_ALLOWED, "approving a batch needs the role approver");
             }
             if (operator != null && operator.equalsIgnoreCase(row.getUploadedBy())) {
-                return refuse(RefusalReason.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
+                return refuse(
+                        RefusalReason.OWN_BATCH, "you have uploaded this batch; another operator must approve it");
             }
             if (row.getDigest() == null || BatchRows.state(row) == Batch.State.CANCELLED) {
                 return wrongState(row, "started");
             }
             if (!row.getDigest().equals(digest)) {
-                return refuse(RefusalReason.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
+                return refuse(
+                        RefusalReason.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
             }
             if (row.getStartedAt() != null) {
                 return null;
             }
             if (operator == null && row.getNeedsApproval()) {
-                return refuse(RefusalReason.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
+                return refuse(
+                        RefusalReason.APPROVAL_REQUIRED, "an operator with the role approver must approve this batch");
             }
             if (row.getUploadedBy() != null && !staff.hasRole(row.getUploadedBy(), OperatorPermissions.Role.REVIEWER)) {
                 return refuse(

@@ -3,8 +3,8 @@ package dev.refundfence.store.batch;
 import static dev.refundfence.schema.Tables.BATCH_LINES;
 import static dev.refundfence.schema.Tables.BATCH_VERDICTS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.store.database.PlainSql;
@@ -21,7 +21,8 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
             + " WHERE batch_verdicts.batch_id = ? AND batch_verdicts.line > ?%s ORDER BY batch_verdicts.line LIMIT ?";
 
     /** At most {@code limit} lines after {@code afterLine}, in the file's order. A null verdict selects all. */
-    static List<CheckedLine> page(DSLContext sql, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
+    static List<CheckedLine> page(
+            DSLContext sql, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
         String text = verdict == null
                 ? PAGE.formatted("PRIMARY", "")
                 : PAGE.formatted("ix_batch_verdicts_verdict", " AND verdict = '" + verdict.word() + "'");
@@ -53,7 +54,8 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     }
 
     static Payment.ProviderRef providerPayment(BatchVerdictsRecord checked) {
-        return new Payment.ProviderRef(checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
+        return new Payment.ProviderRef(
+                checked.getProvider(), checked.getProviderAccount(), checked.getProviderPaymentId());
     }
 
     /** Marks the verdict as refused, in memory only. */

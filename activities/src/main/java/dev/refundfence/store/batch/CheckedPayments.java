@@ -9,9 +9,9 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -35,8 +35,10 @@ import org.jspecify.annotations.Nullable;
  * Nothing is written. Used for one chunk of lines, and not thread-safe.
  */
 final class CheckedPayments implements KnownPayments {
-    private static final List<String> PAYABLE =
-            Stream.of(LineVerdict.values()).filter(LineVerdict::isPayable).map(LineVerdict::word).toList();
+    private static final List<String> PAYABLE = Stream.of(LineVerdict.values())
+            .filter(LineVerdict::isPayable)
+            .map(LineVerdict::word)
+            .toList();
 
     private final Transactions transactions;
     private final long batchId;
@@ -86,7 +88,8 @@ final class CheckedPayments implements KnownPayments {
             }
             return books.refunds().stream()
                             .anyMatch(refund -> refund.amountMinor() == amountMinor
-                                    && (refund.isReportedAsPaid() || !refund.state().isClosed()))
+                                    && (refund.isReportedAsPaid()
+                                            || !refund.state().isClosed()))
                     || books.outflows().stream()
                             .anyMatch(outflow -> outflow.counts() && books.countedMinor(outflow) == amountMinor);
         }
@@ -210,7 +213,8 @@ final class CheckedPayments implements KnownPayments {
                 .groupBy(names)
                 .forEach(group -> {
                     Payment carried = CheckedLine.payment(caller, group.into(BATCH_VERDICTS));
-                    Entry entry = entries.getOrDefault(carried.paymentId(), new Entry(PaymentTables.newRow(carried), null))
+                    Entry entry = entries.getOrDefault(
+                                    carried.paymentId(), new Entry(PaymentTables.newRow(carried), null))
                             .withCapturedAtLeast(carried.captured().minor());
                     entry.earlierLinesMinor += group.get(taken).longValueExact();
                     entries.put(carried.paymentId(), entry);

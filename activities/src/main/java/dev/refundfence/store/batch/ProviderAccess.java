@@ -1,7 +1,7 @@
 package dev.refundfence.store.batch;
 
-import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.store.intake.RegisterAnswer;
 import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.Payment;

@@ -142,8 +142,8 @@ public final class DatabaseChecks {
         }
         long lockWait = session.get("lock_wait", Long.class);
         if (lockWait < 1 || lockWait > MAX_LOCK_WAIT_SECONDS) {
-            errors.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to " + MAX_LOCK_WAIT_SECONDS
-                    + ": a proxy drops our SET SESSION; let it through");
+            errors.add("innodb_lock_wait_timeout is " + lockWait + " s in the session, not 1 to "
+                    + MAX_LOCK_WAIT_SECONDS + ": a proxy drops our SET SESSION; let it through");
         }
         return errors;
     }

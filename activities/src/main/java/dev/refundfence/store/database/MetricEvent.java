@@ -46,7 +46,8 @@ public sealed interface MetricEvent {
      * @param reviewReason why it is in review; null unless it is
      * @param sinceAccepted how long after its acceptance, by the database's clock
      */
-    record StateChanged(RefundState state, @Nullable String reviewReason, Duration sinceAccepted) implements MetricEvent {}
+    record StateChanged(RefundState state, @Nullable String reviewReason, Duration sinceAccepted)
+            implements MetricEvent {}
 
     /** An admission ran out before a claim used it, and the refund was admitted again. */
     record AdmissionExpired() implements MetricEvent {}

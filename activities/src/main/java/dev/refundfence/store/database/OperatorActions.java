@@ -2,9 +2,9 @@ package dev.refundfence.store.database;
 
 import static dev.refundfence.schema.Tables.OPERATOR_ACTIONS;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import org.jooq.DSLContext;
@@ -98,7 +98,11 @@ public final class OperatorActions {
             @Nullable String evidence) {
 
         public Action(
-                String operator, Kind kind, @Nullable ActionTarget about, @Nullable String detail, @Nullable String reason) {
+                String operator,
+                Kind kind,
+                @Nullable ActionTarget about,
+                @Nullable String detail,
+                @Nullable String reason) {
             this(operator, kind, about, detail, reason, null);
         }
     }

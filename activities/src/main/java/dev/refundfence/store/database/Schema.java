@@ -44,7 +44,8 @@ public final class Schema {
                     .collect(Collectors.joining(", "));
             flyway.placeholders(Map.of("accounts", accounts, "schema", name(migrating.url())));
         }
-        loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new))).migrate();
+        loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)))
+                .migrate();
     }
 
     private static String quoted(String name) {

@@ -98,7 +98,8 @@ public final class Witnesses {
         advanceEpoch(inEpoch);
         if (inEpoch == epoch) {
             sends.addFirst(claimId.toString());
-            sends.subList(Math.min(REMEMBERED_SENDS, sends.size()), sends.size()).clear();
+            sends.subList(Math.min(REMEMBERED_SENDS, sends.size()), sends.size())
+                    .clear();
         }
     }
 
@@ -132,7 +133,9 @@ public final class Witnesses {
     /** The parameters of {@link #ARE_PRESENT}. */
     public synchronized List<Object> presenceParameters() {
         List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, beat));
-        Stream.concat(sends.stream(), Stream.generate(() -> "")).limit(REMEMBERED_SENDS).forEach(values::add);
+        Stream.concat(sends.stream(), Stream.generate(() -> ""))
+                .limit(REMEMBERED_SENDS)
+                .forEach(values::add);
         values.add(sends.size());
         return values;
     }

@@ -3,8 +3,8 @@ package dev.refundfence.store.evidence;
 import static dev.refundfence.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.schema.Tables.PROVIDER_OBSERVATIONS;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
@@ -52,7 +52,12 @@ public final class ObservationLog {
      * @param dedupKey the same for every repeat of this observation; unique per provider
      */
     public static long append(
-            DSLContext sql, Origin origin, String dedupKey, RefundReference about, ProviderOutcome outcome, Reply reply) {
+            DSLContext sql,
+            Origin origin,
+            String dedupKey,
+            RefundReference about,
+            ProviderOutcome outcome,
+            Reply reply) {
         Money amount = reply.amount();
         Declined declined = outcome instanceof Declined refusal ? refusal : null;
 

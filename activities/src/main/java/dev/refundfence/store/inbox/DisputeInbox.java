@@ -1,7 +1,7 @@
 package dev.refundfence.store.inbox;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.rules.Outflow;
@@ -93,8 +93,9 @@ public final class DisputeInbox {
             }
             var withPayment = new Dispute(event.id(), ids, event.status(), event.amount(), event.reportedAt());
             boolean applied = store(sql, provider, account, withPayment);
-            for (Dispute kept :
-                    namesPayment ? DisputeReports.findWithoutPayment(sql, provider, account, event) : List.<Dispute>of()) {
+            for (Dispute kept : namesPayment
+                    ? DisputeReports.findWithoutPayment(sql, provider, account, event)
+                    : List.<Dispute>of()) {
                 applied |= store(sql, provider, account, kept);
             }
             if (applied) {

@@ -28,12 +28,12 @@ import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
+import dev.refundfence.store.payment.PaymentTables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -146,8 +146,9 @@ public final class EvidenceInbox {
         List<ProviderEvent> outside = listed.stream()
                 .filter(event -> ListedRefunds.isPaidOutside(event, query))
                 .toList();
-        List<ProviderEvent> news =
-                outside.isEmpty() ? outside : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, outside));
+        List<ProviderEvent> news = outside.isEmpty()
+                ? outside
+                : transactions.read(sql -> ListedRefunds.newOrChanged(sql, origin, outside));
         for (int from = 0; from < news.size(); from += CONFIRMATIONS_PER_TRANSACTION) {
             List<ProviderEvent> part = news.subList(from, Math.min(from + CONFIRMATIONS_PER_TRANSACTION, news.size()));
             transactions.write(sql -> {
@@ -176,7 +177,8 @@ public final class EvidenceInbox {
      *
      * @param total null if it is unknown, or not above the list
      */
-    public void followUpIncompleteList(Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
+    public void followUpIncompleteList(
+            Origin origin, PaymentQuery query, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         transactions.write(sql -> {
             LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
                     .forEach(payment -> ListedRefunds.followUp(payment, origin, listed, total));
@@ -273,7 +275,8 @@ public final class EvidenceInbox {
     private static InboxAnswer insert(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         LockedRefund refund = lockRefund(sql, origin, event.refundRef());
         ReportedRefund reported = event.refund();
-        ReportedRefund news = reported == null && refund == null ? changeOfCountedRefund(sql, origin, event.refundRef()) : reported;
+        ReportedRefund news =
+                reported == null && refund == null ? changeOfCountedRefund(sql, origin, event.refundRef()) : reported;
         InboxAnswer answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
@@ -289,8 +292,8 @@ public final class EvidenceInbox {
             if (reported == null) {
                 EvidenceApplier.applyReport(refund, outcome, event.reply(), origin);
             } else {
-                boolean isKnown =
-                        EvidenceApplier.applyReport(sql, refund, reported, origin, outcome).isUnchanged();
+                boolean isKnown = EvidenceApplier.applyReport(sql, refund, reported, origin, outcome)
+                        .isUnchanged();
                 // Most webhooks repeat a booked success. A failover that loses one loses nothing.
                 if (isKnown
                         && refund.state().isClosed()
@@ -352,8 +355,8 @@ public final class EvidenceInbox {
             ProviderOutcome outcome) {
         Transactions.reportAfterCommit(
                 sql, new MetricEvent.EvidenceStored(origin.source().word(), jobId != null));
-        var about =
-                new ObservationLog.RefundReference(jobId, null, providerKey, event.refundRef().providerRefundId());
+        var about = new ObservationLog.RefundReference(
+                jobId, null, providerKey, event.refundRef().providerRefundId());
         return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
     }
 

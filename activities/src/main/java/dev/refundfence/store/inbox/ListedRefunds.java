@@ -35,8 +35,9 @@ final class ListedRefunds {
     /** Schedules polls of the confirmed refunds that the list lacks, and counts the unexplained rest of the total as money paid out. */
     static void followUp(
             LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
-        Set<String> ids =
-                listed.stream().map(event -> event.refundRef().providerRefundId()).collect(Collectors.toSet());
+        Set<String> ids = listed.stream()
+                .map(event -> event.refundRef().providerRefundId())
+                .collect(Collectors.toSet());
         Cases.pollOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
         if (total == null || payment.books().isExcessDecided(total.refunded())) {
             // Operators may have decided on this very total. Counting it again at each read would block the refund for
@@ -86,7 +87,8 @@ final class ListedRefunds {
                     boolean isUnknownFailure = reported.status() == ReportedRefund.Status.FAILED
                             && !sends.contains(event.refundRef().providerKey())
                             && !proven.containsKey(reported.providerRefundId());
-                    return !isUnknownFailure && !reported.status().word().equals(proven.get(reported.providerRefundId()));
+                    return !isUnknownFailure
+                            && !reported.status().word().equals(proven.get(reported.providerRefundId()));
                 })
                 .toList();
     }

@@ -3,7 +3,6 @@ package dev.refundfence.store.inbox;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
@@ -13,6 +12,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.DifferenceRules;
@@ -28,12 +28,12 @@ import dev.refundfence.store.evidence.Origin;
 import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.LockedOutflow;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
 import dev.refundfence.store.payment.Payment;
 import dev.refundfence.store.payment.PaymentReads;
+import dev.refundfence.store.payment.PaymentTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -109,8 +109,10 @@ public final class OutflowLookUps {
             }
             LockedPayment owner = locked.payment();
             Payment payment = owner == null ? null : PaymentTables.toPayment(owner.row);
-            SendRequest send = job == null || owner == null ? null : Jobs.sendRequest(job, owner.row.getProviderPaymentId());
-            var origin = Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.LATEST_PROOF);
+            SendRequest send =
+                    job == null || owner == null ? null : Jobs.sendRequest(job, owner.row.getProviderPaymentId());
+            var origin =
+                    Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.LATEST_PROOF);
             return TransactionResult.commit(
                     Optional.of(new Claim(locked.outflow(), row.getAttempt(), origin, contract, payment, send)));
         });
@@ -142,15 +144,16 @@ public final class OutflowLookUps {
             Outflow before = outflow.outflow();
             outflow.applyReport(reported, origin, refund == null ? null : refund.row);
             if (newest) {
-                OutflowStatus status =
-                        before.status().afterFound(reported.status(), contract.isFailureFinal(), contract, outflow.now());
+                OutflowStatus status = before.status()
+                        .afterFound(reported.status(), contract.isFailureFinal(), contract, outflow.now());
                 setStatusAndNextLookUp(outflow, status, null, contract);
             }
             ProviderOutcome outcome =
                     refund == null ? reported.outcome() : shown.outcomeFor().apply(refund.sendRequest());
             String code = outcome instanceof ProviderOutcome.Failed failed ? failed.code() : "failed";
             EvidenceApplier.saveOutflow(sql, refund, outflow, code);
-            boolean changed = !before.moneyFingerprint().equals(outflow.outflow().moneyFingerprint());
+            boolean changed =
+                    !before.moneyFingerprint().equals(outflow.outflow().moneyFingerprint());
             PaymentHint hint = shown.reply().hint();
             LockedPayment payment = outflow.payment();
             if (payment != null && contract.capabilities().readsPayment()) {
@@ -160,7 +163,8 @@ public final class OutflowLookUps {
             String dedupKey = "outflow/" + UUID.randomUUID();
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, origin, dedupKey, shown);
-                if (reported.status() == Status.FAILED && contract.capabilities().readsPayment()) {
+                if (reported.status() == Status.FAILED
+                        && contract.capabilities().readsPayment()) {
                     // Somebody may now pay the customer another way. First read the payment, because the refund may
                     // have failed for the reason that other money has already paid the customer.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
@@ -208,7 +212,8 @@ public final class OutflowLookUps {
     }
 
     /** Ends the look-up of an outflow that only a read of its payment can show. {@code refunds} and {@code disputes}: what that read lists. */
-    public void storePaymentRead(Claim claim, PaymentRead.Described shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
+    public void storePaymentRead(
+            Claim claim, PaymentRead.Described shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
         ProviderContract contract = claim.contract();
         Outflow outflow = claim.outflow();
         write(claim, null, locked -> {
@@ -271,7 +276,9 @@ public final class OutflowLookUps {
         if (isTotalStable && !outflow.isConfirmed() && total.minor() == booked) {
             return status.afterNotFound(outflow.source().isRefutable(), contract, locked.now());
         }
-        return (isTotalStable && outflow.isConfirmed() ? status.afterHint(Status.UNKNOWN, false, true, locked.now()) : status)
+        return (isTotalStable && outflow.isConfirmed()
+                        ? status.afterHint(Status.UNKNOWN, false, true, locked.now())
+                        : status)
                 .afterUnansweredLookUp(contract, locked.now());
     }
 
@@ -296,7 +303,8 @@ public final class OutflowLookUps {
         });
     }
 
-    private void write(Claim claim, @Nullable ProviderOutcome outcomeIfNotShown, Function<LockedOutflow, OutflowStatus> result) {
+    private void write(
+            Claim claim, @Nullable ProviderOutcome outcomeIfNotShown, Function<LockedOutflow, OutflowStatus> result) {
         transactions.write(sql -> {
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             if (outflow.row().getAttempt() != claim.attempt()) {
@@ -324,13 +332,18 @@ public final class OutflowLookUps {
      * outflow.
      */
     private static void setStatusAndNextLookUp(
-            LockedOutflow outflow, OutflowStatus status, @Nullable ProviderOutcome outcomeIfNotShown, ProviderContract contract) {
+            LockedOutflow outflow,
+            OutflowStatus status,
+            @Nullable ProviderOutcome outcomeIfNotShown,
+            ProviderContract contract) {
 
         boolean unanswered = outcomeIfNotShown instanceof ProviderOutcome.NotSent
-                || (outcomeIfNotShown instanceof ProviderOutcome.Unknown && !outcomeIfNotShown.equals(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED));
+                || (outcomeIfNotShown instanceof ProviderOutcome.Unknown
+                        && !outcomeIfNotShown.equals(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED));
         outflow.setStatus(status);
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
-        boolean pointless = contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
+        boolean pointless =
+                contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
         // Operators are not asked about an outflow without a payment, so its look-ups end only once the provider
         // answers.
         boolean staysOrphan = outflow.row().getCaller() == null && status.isOverdue() && !unanswered;
@@ -342,6 +355,7 @@ public final class OutflowLookUps {
         outflow.lookUpAgainAfter(
                 pointless || staysOrphan || givenUp
                         ? null
-                        : Backoff.atLeastRetryAfter(status.nextLookUpDelay(countedAt, contract, outflow.now()), outcomeIfNotShown));
+                        : Backoff.atLeastRetryAfter(
+                                status.nextLookUpDelay(countedAt, contract, outflow.now()), outcomeIfNotShown));
     }
 }

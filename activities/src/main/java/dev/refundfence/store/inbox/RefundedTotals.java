@@ -68,16 +68,23 @@ public final class RefundedTotals {
         return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.counts());
     }
 
-    private static void addOutsideRefund(LockedPayment payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
+    private static void addOutsideRefund(
+            LockedPayment payment, Outflow.Source source, String id, long minor, RefundedTotal total) {
         var amount = new Money(minor, payment.row.getCurrency());
         var reported = new ReportedRefund(
                 id, List.of(payment.row.getProviderPaymentId()), amount, ReportedRefund.Status.SUCCEEDED);
-        EvidenceApplier.applyReport(payment.sql, null, reported, payment.origin(source, Origin.Grade.LATEST_PROOF, true), reported.outcome());
+        EvidenceApplier.applyReport(
+                payment.sql,
+                null,
+                reported,
+                payment.origin(source, Origin.Grade.LATEST_PROOF, true),
+                reported.outcome());
         var reply = new Reply("total", amount, total.evidence());
         EvidenceInbox.appendUnmatched(
                 payment.sql,
                 payment.origin(Outflow.Source.LOOKUP, Origin.Grade.LATEST_PROOF, true),
                 "outflow/" + UUID.randomUUID(),
-                new ProviderEvent(id, new ProviderEvent.RefundRef(null, id), send -> reported.outcome(), reply, reported));
+                new ProviderEvent(
+                        id, new ProviderEvent.RefundRef(null, id), send -> reported.outcome(), reply, reported));
     }
 }

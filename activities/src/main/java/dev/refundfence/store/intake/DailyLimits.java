@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.DAILY_TOTALS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.schema.tables.records.DailyTotalsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Transactions;

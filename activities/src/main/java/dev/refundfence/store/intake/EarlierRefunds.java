@@ -2,27 +2,27 @@ package dev.refundfence.store.intake;
 
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.AccountTerms;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ParsedRefund;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.HistoryMatching;
 import dev.refundfence.rules.HistoryMatching.KnownRefund;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.evidence.Origin;
@@ -96,8 +96,8 @@ final class EarlierRefunds {
     /** Whether the payment's books already have all these refunds, with the same amounts and operation keys. */
     static boolean areDeclared(LockedPayment payment, List<EarlierRefund> refunds) {
         String currency = payment.row.getCurrency();
-        Map<Integer, KnownRefund> matches =
-                HistoryMatching.match(refunds, currency, knownRefunds(payment, false).values());
+        Map<Integer, KnownRefund> matches = HistoryMatching.match(
+                refunds, currency, knownRefunds(payment, false).values());
         return IntStream.range(0, refunds.size()).allMatch(i -> {
             KnownRefund match = matches.get(i);
             String key = refunds.get(i).operationKey();
@@ -300,7 +300,10 @@ final class EarlierRefunds {
 
     private void storeAsSucceeded(String key, EarlierRefund refund, LockedOutflow outflow) {
         var request = new ValidRefundRequest(
-                refundKey(key), payment.row.getPaymentId(), money(refund.amountMinor()), ValidRefundRequest.Extras.NONE);
+                refundKey(key),
+                payment.row.getPaymentId(),
+                money(refund.amountMinor()),
+                ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
         RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
         row.setState(RefundState.SUCCEEDED.word());
@@ -315,7 +318,8 @@ final class EarlierRefunds {
     }
 
     private static String newReference(EarlierRefund refund) {
-        return Objects.requireNonNullElseGet(refund.providerRefundId(), () -> ParsedRefund.LOCAL_ID_PREFIX + UUID.randomUUID());
+        return Objects.requireNonNullElseGet(
+                refund.providerRefundId(), () -> ParsedRefund.LOCAL_ID_PREFIX + UUID.randomUUID());
     }
 
     private ReportedRefund succeeded(String id, long minor, @Nullable Instant madeBy) {

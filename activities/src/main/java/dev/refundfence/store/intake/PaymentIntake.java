@@ -16,10 +16,10 @@ import dev.refundfence.store.job.EvidenceApplier;
 import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.LostCommits;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.KnownPayments;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Payments;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.util.ArrayList;
@@ -95,7 +95,9 @@ public final class PaymentIntake {
         Set<Payment> stored =
                 transactions
                         .read(sql -> PaymentTables.findAll(
-                                sql, caller, all.stream().map(Payment::paymentId).toList()))
+                                sql,
+                                caller,
+                                all.stream().map(Payment::paymentId).toList()))
                         .stream()
                         .map(PaymentTables::toPayment)
                         .collect(Collectors.toSet());
@@ -103,7 +105,8 @@ public final class PaymentIntake {
         Map<List<String>, List<Payment>> newByAccount = new HashMap<>();
         List<Payment> singly = new ArrayList<>();
         for (Payment payment : all) {
-            List<String> account = List.of(payment.providerRef().provider(), payment.providerRef().account());
+            List<String> account = List.of(
+                    payment.providerRef().provider(), payment.providerRef().account());
             if (taken.add(payment.paymentId())) {
                 newByAccount.computeIfAbsent(account, any -> new ArrayList<>()).add(payment);
             } else if (!stored.contains(payment)) {
@@ -168,7 +171,8 @@ public final class PaymentIntake {
 
     /** Throws a {@link RefusedException} if one of the payment's two ids is registered for another payment. */
     public static void requireNoConflict(KnownPayments payments, Payment payment) {
-        payments.find(payment.caller(), payment.paymentId()).ifPresent(stored -> requireSame(stored.payment(), payment));
+        payments.find(payment.caller(), payment.paymentId())
+                .ifPresent(stored -> requireSame(stored.payment(), payment));
         requireOwner(payments, payment);
     }
 
@@ -186,7 +190,8 @@ public final class PaymentIntake {
 
     /** Throws a {@link RefusedException} if the provider's id is registered for another payment. The refusal names the other payment only to its own caller. */
     public static void requireOwner(KnownPayments payments, Payment payment) {
-        Payment owner = payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
+        Payment owner =
+                payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
         if (!owner.caller().equals(payment.caller())) {
             throw conflict("provider_payment_id is registered by another caller; only its owner can refund a payment");
         }
@@ -200,7 +205,8 @@ public final class PaymentIntake {
     public RegisterAnswer correct(Payment right) {
         return RegisterAnswer.catchingRefusal(() -> {
             try {
-                return transactions.write(sql -> new RegisterAnswer.AlreadyRegistered(correct(lock(sql, right), right)));
+                return transactions.write(
+                        sql -> new RegisterAnswer.AlreadyRegistered(correct(lock(sql, right), right)));
             } catch (DuplicateKeyException taken) {
                 requireOwner(payments, right);
                 throw taken;
@@ -240,7 +246,8 @@ public final class PaymentIntake {
                 new OperatorActions.Action(
                         "caller " + right.caller(),
                         OperatorActions.Kind.CORRECT_PAYMENT,
-                        new OperatorActions.ActionTarget(right.caller().value(), null, right.paymentId(), right.captured()),
+                        new OperatorActions.ActionTarget(
+                                right.caller().value(), null, right.paymentId(), right.captured()),
                         "was " + describe(wrong),
                         null));
         return locked.snapshot();
@@ -251,7 +258,8 @@ public final class PaymentIntake {
      * pi_1, and somebody requests a refund of pi_1. After the correction, that refund would go to order-7's customer.
      */
     private static void requireNoRefundByProviderId(LockedPayment locked) {
-        LockedRefund other = lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.NAMED_BY_PROVIDER_PAYMENT_ID.isTrue()))
+        LockedRefund other = lockRefunds(
+                        locked, REFUND_JOBS.CLOSED_AT.isNull().and(REFUND_JOBS.NAMED_BY_PROVIDER_PAYMENT_ID.isTrue()))
                 .findAny()
                 .orElse(null);
         if (other != null) {
@@ -286,7 +294,9 @@ public final class PaymentIntake {
                     "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
                             + " right payment under another payment_id");
         }
-        boolean onlyTheId = wrong.providerRef().provider().equals(right.providerRef().provider())
+        boolean onlyTheId = wrong.providerRef()
+                        .provider()
+                        .equals(right.providerRef().provider())
                 && wrong.providerRef().account().equals(right.providerRef().account())
                 && wrong.captured().currency().equals(right.captured().currency());
         if (!onlyTheId && books.sums().reserved() > 0) {
@@ -298,7 +308,9 @@ public final class PaymentIntake {
 
     private static void recheckReviews(LockedPayment locked) {
         locked.flush();
-        lockRefunds(locked, REFUND_JOBS.FIRST_SENT_AT.isNull().and(REFUND_JOBS.REVIEW_REASON.in(RECHECKED_REVIEW_REASONS)))
+        lockRefunds(
+                        locked,
+                        REFUND_JOBS.FIRST_SENT_AT.isNull().and(REFUND_JOBS.REVIEW_REASON.in(RECHECKED_REVIEW_REASONS)))
                 .forEach(refund -> EvidenceApplier.scheduleReconcile(refund, "its caller has changed the payment"));
     }
 

@@ -12,11 +12,11 @@ import dev.refundfence.refund.AcceptAnswer.AlreadyAccepted;
 import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.AcceptAnswer.Refused;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
-import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
@@ -33,10 +33,10 @@ import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.Lane;
 import dev.refundfence.store.job.LostCommits;
 import dev.refundfence.store.job.Transitions;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Payments.StoredPayment;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -134,7 +134,9 @@ public final class RefundIntake {
         // After a refusal the caller may ask again, while somebody pays the customer another way, so the payment
         // remembers it. A stored refusal is noted too: it may stem from an operator's request, which was not noted.
         if (operator == null
-                && (answer instanceof Conflict || answer instanceof Refused || repeatsOperatorRequest(request, answer))) {
+                && (answer instanceof Conflict
+                        || answer instanceof Refused
+                        || repeatsOperatorRequest(request, answer))) {
             noteRefusal(request.key().caller().value(), request.paymentId());
         }
         transactions.report(new MetricEvent.RefundRequested(answer));
@@ -185,7 +187,8 @@ public final class RefundIntake {
     /** Whether the caller has repeated the key of an operator's unpaid request, which operators can still reject or withdraw. */
     private boolean repeatsOperatorRequest(ValidRefundRequest request, AcceptAnswer answer) {
         return answer instanceof AlreadyAccepted
-                && transactions.read(sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
+                && transactions.read(
+                        sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
     }
 
     /** Whether an operator requested this refund and it has not succeeded. A caller's request with the same key is noted as refused. */
@@ -211,7 +214,8 @@ public final class RefundIntake {
             boolean isCancelled) {}
 
     /** A batch line, with what its check saw: the provider's payment, and the id of that payment's newest refund (0 if it had none). */
-    public record BatchRequest(ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
+    public record BatchRequest(
+            ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
 
     private record InBatch(BatchTerms terms, BatchRequest line, DailyLimits.Allowance allowance) {}
 
@@ -223,7 +227,8 @@ public final class RefundIntake {
      * @return the answers for the first lines: it stops before a line whose payment is locked, and after one that exceeds the daily limit
      */
     public List<AcceptAnswer> acceptAll(DSLContext sql, BatchTerms batch, List<BatchRequest> lines) {
-        List<ValidRefundRequest> requests = lines.stream().map(BatchRequest::request).toList();
+        List<ValidRefundRequest> requests =
+                lines.stream().map(BatchRequest::request).toList();
         // Wait only for the first payment's lock, so that we never wait while holding another payment.
         lock(sql, requests.getFirst());
         Map<String, LockedPayment> payments = LockedPayment.lockSkippingBusy(
@@ -272,7 +277,8 @@ public final class RefundIntake {
      * @param payment need not be registered yet; null if the line's payment is unknown
      * @param earlierMinor what the batch's earlier lines take of the payment
      */
-    public @Nullable Refused checkLine(ValidRefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
+    public @Nullable Refused checkLine(
+            ValidRefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
         Refused invalid = RequestValidation.firstError(
                 request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
         if (invalid != null || payment == null) {
@@ -424,7 +430,9 @@ public final class RefundIntake {
         }
         Refused tooLarge = refusal != null || (batch != null && batch.terms().isCancelled())
                 ? null
-                : batch == null ? limits.checkAmountAlone(request) : batch.allowance().tryCount(request);
+                : batch == null
+                        ? limits.checkAmountAlone(request)
+                        : batch.allowance().tryCount(request);
         if (tooLarge != null) {
             return refuseWithoutStoring(sql, request, tooLarge);
         }
@@ -447,7 +455,9 @@ public final class RefundIntake {
         }
         boolean needsApproval = operator != null
                 || needsApproval(
-                        payment.row, request.amount().minor(), () -> PaymentTables.minorWithoutApproval(sql, payment.row));
+                        payment.row,
+                        request.amount().minor(),
+                        () -> PaymentTables.minorWithoutApproval(sql, payment.row));
         boolean awaitsApproval =
                 needsApproval && (batch == null || !batch.terms().isApproved());
         if (batch != null) {
@@ -464,7 +474,8 @@ public final class RefundIntake {
         }
 
         // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
-        Refused overLimit = operator == null && batch == null ? limits.tryCount(sql, request, row.getCreatedAt()) : null;
+        Refused overLimit =
+                operator == null && batch == null ? limits.tryCount(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
@@ -478,7 +489,8 @@ public final class RefundIntake {
         row.setLane(Lane.BULK.word());
         row.setApprovalRequired(needsApproval);
         if (batch.terms().isApproved()) {
-            row.setApprovedDigest(Holds.approvalDigest(row, batch.line().providerRef().providerPaymentId()));
+            row.setApprovedDigest(
+                    Holds.approvalDigest(row, batch.line().providerRef().providerPaymentId()));
             row.setNewestChecked(batch.line().newestRefundIdAtCheck());
         }
     }

@@ -3,8 +3,8 @@ package dev.refundfence.store.intake;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer.Refused;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import org.jspecify.annotations.Nullable;
 

@@ -62,7 +62,8 @@ public final class Admissions {
     private static final int MAX_UNCLAIMED = 64;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
-    // While nothing waits, each instance holds the permits of this many seconds, so that tryAdmitNewRefund needs no SQL.
+    // While nothing waits, each instance holds the permits of this many seconds, so that tryAdmitNewRefund needs no
+    // SQL.
     private static final double RESERVE_SECONDS = 0.2;
 
     private static final Field<Boolean> HAS_EARLIER_REFUNDS = DSL.field(DSL.exists(DSL.selectOne()
@@ -92,7 +93,8 @@ public final class Admissions {
      * @param attempt how many claims it has had; after the first, its workflow is probably running
      * @param previousAdmissionExpired whether its previous admission ran out unclaimed, so that its workflow may be stuck
      */
-    public record Refund(long jobId, ValidRefundRequest request, Permits permits, long attempt, boolean previousAdmissionExpired)
+    public record Refund(
+            long jobId, ValidRefundRequest request, Permits permits, long attempt, boolean previousAdmissionExpired)
             implements Work {}
 
     /**
@@ -282,15 +284,19 @@ public final class Admissions {
             TokenBucket shared = TokenBucket.restore(perSecond, limit.paidUntil(), limit.now());
             Selection selection = new Selection(shared.minus(-heldPermits));
             boolean balanceIsInRange = due.isEmpty()
-                    ? heldPermits >= 0 && heldPermits <= 2 * reserve && (heldPermits >= reserve * 3 / 4 || !shared.hasRoom())
+                    ? heldPermits >= 0
+                            && heldPermits <= 2 * reserve
+                            && (heldPermits >= reserve * 3 / 4 || !shared.hasRoom())
                     : heldPermits == 0;
             // TokenBucket caps a debt of permits at about ten seconds. Store the capped value: a stored debt of an hour
             // would otherwise be read as ten seconds again and again, and block the provider for the whole hour.
             if (!balanceIsInRange || !selection.admissible().isEmpty() || shared.isAtLongestDebt()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }
-            boolean maySkipQueue =
-                    sendsAllowed && selection.waiting.isEmpty() && !limit.lockedOut() && selection.unclaimed.allowAnother(shared);
+            boolean maySkipQueue = sendsAllowed
+                    && selection.waiting.isEmpty()
+                    && !limit.lockedOut()
+                    && selection.unclaimed.allowAnother(shared);
             provider.slotsToSkipQueue.set(maySkipQueue ? MAX_UNCLAIMED - selection.unclaimed.count() : 0);
             for (Work work : selection.admitted) {
                 if (work instanceof LookUp lookUp) {
@@ -304,7 +310,8 @@ public final class Admissions {
          * Moves this instance's held or owed permits into the shared bucket, admits what fits, and takes a reserve if nothing is left
          * waiting.
          */
-        private TransactionResult<Selection> admit(DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
+        private TransactionResult<Selection> admit(
+                DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
             Transactions.skipHeartbeat(sql);
             Selection selection = new Selection(shared.minus(-heldPermits));
             selection.selectWork(sql);

@@ -2,13 +2,13 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.rules.Backoff;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.DatabaseTrust;
@@ -38,7 +38,9 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
 
     StoreOutcome store(DSLContext sql, CallResult result) {
-        return storeSuccessfulSend(sql, result) ? StoreOutcome.IN_TIME : store(LockedRefund.lock(sql, result.key()), result);
+        return storeSuccessfulSend(sql, result)
+                ? StoreOutcome.IN_TIME
+                : store(LockedRefund.lock(sql, result.key()), result);
     }
 
     /** Fast path: stores a successful send in one statement, if its claim still holds the refund. Returns false in every other case. */
@@ -150,7 +152,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /** Appends the call's reply to the evidence log, as a proof unless its origin is a hint. Returns its id. */
-    private static long appendReply(DSLContext sql, Origin origin, ObservationLog.RefundReference about, CallResult result) {
+    private static long appendReply(
+            DSLContext sql, Origin origin, ObservationLog.RefundReference about, CallResult result) {
         String key = ObservationLog.replyKey(
                 origin.source().word(), result.fence().claimId().toString());
         return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
@@ -162,13 +165,17 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
         if (reported != null) {
             var placed = new ReportedRefund(
-                    reported.providerRefundId(), List.of(send.providerPaymentId()), reported.amount(), reported.status());
+                    reported.providerRefundId(),
+                    List.of(send.providerPaymentId()),
+                    reported.amount(),
+                    reported.status());
             EvidenceApplier.applyReport(sql, null, placed, origin, result.outcome());
         }
         return appendReply(
                 sql,
                 origin,
-                new ObservationLog.RefundReference(null, null, send.providerKey().value(), null),
+                new ObservationLog.RefundReference(
+                        null, null, send.providerKey().value(), null),
                 result);
     }
 
@@ -181,7 +188,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 late ? Origin.Grade.PROOF : Origin.Grade.LATEST_PROOF,
                 contract == null || contract.isFailureFinal());
         long id = appendReply(
-                refund.sql, origin, new ObservationLog.RefundReference(row.getId(), attempt, row.getProviderKey(), null), result);
+                refund.sql,
+                origin,
+                new ObservationLog.RefundReference(row.getId(), attempt, row.getProviderKey(), null),
+                result);
         Transactions.reportAfterCommit(
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {

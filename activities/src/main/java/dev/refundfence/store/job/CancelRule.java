@@ -1,8 +1,8 @@
 package dev.refundfence.store.job;
 
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.DatabaseTrust;
+import dev.refundfence.rules.TransitionCause;
 
 /**
  * Cancels refunds that were never sent. After a failover the database may have lost a send ({@link DatabaseTrust}), so a cancel is then

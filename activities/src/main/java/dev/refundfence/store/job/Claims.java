@@ -171,7 +171,11 @@ public final class Claims {
         row.setAttempt(row.getAttempt() + 1);
         row.setClaimId(claimId.toString());
         row.setLeaseUntil(refund.now().plus(holder.leases().apply(row.getProvider())));
-        Transitions.apply(refund, takeover ? TransitionCause.TAKEN_OVER : TransitionCause.CLAIMED, holder.worker(), row.getNextAction());
+        Transitions.apply(
+                refund,
+                takeover ? TransitionCause.TAKEN_OVER : TransitionCause.CLAIMED,
+                holder.worker(),
+                row.getNextAction());
         PlainSql.execute(
                 refund.sql,
                 "INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, worker) VALUES (?,"

@@ -4,6 +4,7 @@ import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Failed;
@@ -14,10 +15,9 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.OutflowsRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -180,7 +180,8 @@ public final class EvidenceApplier {
      * @param code why the money came back, for the caller
      * @return whether anything changed
      */
-    public static boolean saveOutflow(DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
+    public static boolean saveOutflow(
+            DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
         boolean changed = outflow.save();
         Long pays = outflow.outflow().paysRefundId();
         if (pays != null && outflow.isNewlyReversed()) {

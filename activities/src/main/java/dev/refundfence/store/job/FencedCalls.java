@@ -1,13 +1,13 @@
 package dev.refundfence.store.job;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.Backoff;
@@ -102,7 +102,8 @@ public final class FencedCalls {
             Refused refusal = SendRules.findStop(facts);
             if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
-                        SendFactsReader.paymentQuery(refund, facts.payment().refundWithoutPayment()), refund.payment.row.getReadVersion()));
+                        SendFactsReader.paymentQuery(refund, facts.payment().refundWithoutPayment()),
+                        refund.payment.row.getReadVersion()));
             }
 
             if (refusal == null && kind == NextAction.SEND) {
@@ -110,7 +111,8 @@ public final class FencedCalls {
             }
             refund.claim.setCalledAt(refusal == null ? refund.now() : null);
             refund.claim.setStopReason(refusal == null ? null : refusal.reason().word());
-            refund.claim.setDetail(refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH));
+            refund.claim.setDetail(
+                    refusal == null ? null : Truncate.text(refusal.note(), OutcomeColumns.DETAIL_LENGTH));
             var unanswered = read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null;
             refund.claim.setRetryAfterMs(Backoff.retryAfter(unanswered).toMillis());
             refund.update();

@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.OUTFLOWS;
 import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
@@ -15,10 +15,10 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.RefundPolicy;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -113,7 +113,9 @@ public final class FencedWrites {
     public Verdict preview(Fence fence) {
         return transactions.read(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, fence);
-            return refund == null ? Verdict.RESCHEDULE : decide(refund, contract(refund)).verdict();
+            return refund == null
+                    ? Verdict.RESCHEDULE
+                    : decide(refund, contract(refund)).verdict();
         });
     }
 
@@ -213,7 +215,9 @@ public final class FencedWrites {
                 row.setReviewReason(reason.word());
                 boolean lacksFunds = reason == ReviewReason.INSUFFICIENT_BALANCE;
                 Waits.set(
-                        row, Waits.waitsForValue(reason), lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
+                        row,
+                        Waits.waitsForValue(reason),
+                        lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
                 setPendingReason(row, why);
                 Transitions.apply(refund, TransitionCause.REVIEW, worker, why.text());
             }
@@ -298,7 +302,8 @@ public final class FencedWrites {
         }
         // The policy fails a refund only when no send can still be executed, so this failure is the provider's last
         // word.
-        if (decision instanceof Decision.Fail && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
+        if (decision instanceof Decision.Fail
+                && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
             applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));
         }
     }

@@ -55,8 +55,9 @@ public record LostCommits(
 
     /** Whether a failover may have lost webhooks of that provider, and operators have not accepted that gap yet. */
     public static Condition hasWebhookGap(Field<String> provider) {
-        Field<Long> closed = DSL.field(
-                DSL.select(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH).from(CLOSED_WEBHOOK_GAPS).where(CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider)));
+        Field<Long> closed = DSL.field(DSL.select(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH)
+                .from(CLOSED_WEBHOOK_GAPS)
+                .where(CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider)));
         return DSL.exists(DSL.selectOne()
                 .from(DATABASE_IDENTITY)
                 .where(
@@ -135,7 +136,10 @@ public record LostCommits(
         if (!isOfOldBatch && !job.getCreatedAt().isBefore(doubtUntil)) {
             return null;
         }
-        return new FailoverDoubt(lostFrom, lostUntil, (wasAcceptedBeforeLoss(job) || mayHaveUsedAnotherId()) && !job.getCancelRequested());
+        return new FailoverDoubt(
+                lostFrom,
+                lostUntil,
+                (wasAcceptedBeforeLoss(job) || mayHaveUsedAnotherId()) && !job.getCancelRequested());
     }
 
     // Example: a lost send has paid pi_12, and the caller then corrects the id to pi_21. No look-up there finds it.

@@ -78,8 +78,10 @@ public final class LowBalances {
 
     /** The exact sums by provider and currency; empty if no refund waits. Reads every refund that waits for a top-up, and no other. */
     public List<LowBalance> list() {
-        return transactions.read(sql ->
-                sum(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
+        return transactions.read(sql -> sum(
+                sql,
+                WaitingRefunds.longestWaitingIds(
+                        sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
     }
 
     /**

@@ -6,10 +6,10 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendRules;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.PlainSql;
@@ -144,7 +144,8 @@ public record RefundHistory(
         return history;
     }
 
-    private static RefundHistory fromRows(ResultSet rows, Witnesses witnesses, RefundJobsRecord job) throws SQLException {
+    private static RefundHistory fromRows(ResultSet rows, Witnesses witnesses, RefundJobsRecord job)
+            throws SQLException {
         RefundHistory history = new RefundHistory(
                 job,
                 rows.getTimestamp("db_now").toInstant(),
@@ -285,7 +286,8 @@ public record RefundHistory(
      * rule reads while the payment {@linkplain PaymentBooks#isPlain has only ordinary refunds}.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
-        return PaymentTables.toRefund(job, null, job.getFirstSentAt() != null && !maySendHavePaid(), wasSentWithoutKey(), null);
+        return PaymentTables.toRefund(
+                job, null, job.getFirstSentAt() != null && !maySendHavePaid(), wasSentWithoutKey(), null);
     }
 
     /** Whether the refund was sent to a provider without idempotency keys, where it blocks the payment's other refunds while it is open. */
@@ -302,7 +304,8 @@ public record RefundHistory(
         Set<String> failed = failedUnderEarlierKeys();
         return observations.stream()
                 .filter(seen -> !failed.contains(seen.providerRefundId()))
-                .filter(seen -> !(seen.outcome() instanceof ProviderOutcome.Declined && observationsOfEarlierKeys.contains(seen)))
+                .filter(seen -> !(seen.outcome() instanceof ProviderOutcome.Declined
+                        && observationsOfEarlierKeys.contains(seen)))
                 .toList();
     }
 

@@ -4,11 +4,11 @@ import static dev.refundfence.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.AccountTerms;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.rules.CallResult;
 import dev.refundfence.rules.DifferenceRules;
 import dev.refundfence.rules.PaymentBooks;
@@ -38,7 +38,8 @@ final class RefundedTotalLookUps {
     }
 
     /** Derives the look-up's outcome from the total that it has read, and stores that total with the claim. */
-    static CallResult evaluate(LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
+    static CallResult evaluate(
+            LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
         PaymentBooks books = refund.payment.allBooks();
         RefundFacts.Call send =
@@ -107,12 +108,15 @@ final class RefundedTotalLookUps {
      * No send is on record, so the refund is not found, unless a failover may have lost its send. Such a send has left no earlier total to
      * compare with, so any unexplained money in the total may be that send.
      */
-    private static ProviderOutcome outcomeWithoutRecordedSend(LockedRefund refund, RefundedTotal total, PaymentBooks books) {
+    private static ProviderOutcome outcomeWithoutRecordedSend(
+            LockedRefund refund, RefundedTotal total, PaymentBooks books) {
         if (refund.facts().trust().mayHaveLostSend()) {
             if (total.pending() || total.minor() != DifferenceRules.expectedTotal(books)) {
                 return new ProviderOutcome.Unknown("the payment's total is not that of our records");
             }
-            if (!books.suspects(books.refund(refund.row.getId())).outflowsBlockingSend().isEmpty()) {
+            if (!books.suspects(books.refund(refund.row.getId()))
+                    .outflowsBlockingSend()
+                    .isEmpty()) {
                 return DifferenceRules.UNCLEAR;
             }
         }

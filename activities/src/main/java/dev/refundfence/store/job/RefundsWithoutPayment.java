@@ -41,11 +41,14 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
         }
         RefundsWithoutPayment all = ofAnyAmount(refund.sql, refund.row);
         Condition alike = OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
-        RefundsWithoutPayment unplaced = mayBePaidByHand ? all : new RefundsWithoutPayment(refund.sql, all.condition.and(alike));
+        RefundsWithoutPayment unplaced =
+                mayBePaidByHand ? all : new RefundsWithoutPayment(refund.sql, all.condition.and(alike));
         if (!refund.sql.fetchExists(OUTFLOWS, unplaced.condition)) {
             return SendFacts.RefundWithoutPayment.NONE;
         }
-        return unplaced.mustBeAwaited(contract, askedAt) ? SendFacts.RefundWithoutPayment.AWAITED : SendFacts.RefundWithoutPayment.LISTED;
+        return unplaced.mustBeAwaited(contract, askedAt)
+                ? SendFacts.RefundWithoutPayment.AWAITED
+                : SendFacts.RefundWithoutPayment.LISTED;
     }
 
     /**

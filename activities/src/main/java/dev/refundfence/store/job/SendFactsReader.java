@@ -9,12 +9,12 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.RefundFacts;
 import dev.refundfence.rules.SendFacts;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Disputes;
+import dev.refundfence.store.payment.PaymentTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -61,7 +61,9 @@ final class SendFactsReader {
                         history.wasInReview() ? overruledStopReasons(refund) : Set.of(),
                         facts.isRefusalUnexplained() && history.lastRefusalReason() == ReviewReason.REFUSAL_UNCLEAR),
                 new SendFacts.Payment(
-                        isSend && facts.trust().lostRequestsSince() != null ? refund.payment.allBooks() : refund.books(),
+                        isSend && facts.trust().lostRequestsSince() != null
+                                ? refund.payment.allBooks()
+                                : refund.books(),
                         Disputes.isDisputed(refund.payment.row),
                         isSend && contract != null
                                 ? RefundsWithoutPayment.forSend(refund, contract, claim.claimedAt())
@@ -96,7 +98,8 @@ final class SendFactsReader {
      * total, which forces a full list: a total alone hides that refund if another of the same amount has come back.
      */
     static PaymentQuery paymentQuery(LockedRefund refund, SendFacts.RefundWithoutPayment unplaced) {
-        Long known = unplaced == SendFacts.RefundWithoutPayment.NONE ? refund.books().refundedAtProvider() : null;
+        Long known =
+                unplaced == SendFacts.RefundWithoutPayment.NONE ? refund.books().refundedAtProvider() : null;
         return PaymentTables.toPayment(refund.payment.row)
                 .query(refund.row.getAmountMinor(), refund.sendRequest().providerKey(), known);
     }

@@ -2,9 +2,8 @@ package dev.refundfence.store.job;
 
 import dev.refundfence.core.Truncate;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.TransitionCause;
-import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundTransitions;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.RefundTransitionsRecord;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -13,9 +12,9 @@ import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
 import dev.refundfence.store.database.Witnesses;
 import dev.refundfence.store.outbox.OutboxWriter;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.PaymentReads;
+import dev.refundfence.store.payment.PaymentTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,8 +39,8 @@ public final class Transitions {
     // To detect lost commits, Witnesses remembers the history row of these frequent transitions, which costs no extra
     // SQL. Any other transition, such as a cancel, may forbid a send, so it raises the heartbeat that every send
     // checks.
-    private static final Set<TransitionCause> SELF_WITNESSED_CAUSES =
-            Set.of(TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
+    private static final Set<TransitionCause> SELF_WITNESSED_CAUSES = Set.of(
+            TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
 
     private Transitions() {}
 
@@ -104,7 +103,9 @@ public final class Transitions {
     private static void releaseNextRefundOfPayment(LockedRefund refund, RefundTransitions.Row transition) {
         RefundState from = Objects.requireNonNull(transition.from());
         RefundHistory history = refund.history();
-        if (history.wasSentWithoutKey() && !from.isClosed() && (transition.to().isClosed() || !history.maySendHavePaid())) {
+        if (history.wasSentWithoutKey()
+                && !from.isClosed()
+                && (transition.to().isClosed() || !history.maySendHavePaid())) {
             Holds.update(refund.payment);
             // Rises of the payment's refunded total were not recorded while this refund was open, and its send may
             // still be executed. So read the payment again.

@@ -63,7 +63,8 @@ public final class WaitingRefunds {
      * Selects a page of at most {@code limit} ids per group. {@code after} is the cursor's condition on {@code waiting_since} and
      * {@code id}.
      */
-    public static Select<Record1<Long>> longestWaitingIds(DSLContext sql, Predicate<Group> groupFilter, Condition after, int limit) {
+    public static Select<Record1<Long>> longestWaitingIds(
+            DSLContext sql, Predicate<Group> groupFilter, Condition after, int limit) {
         Select<Record1<Long>> ids = selectIds(DSL.falseCondition());
         for (Group group : groups(sql, groupFilter)) {
             ids = ids.unionAll(DSL.select(REFUND_JOBS.ID)

@@ -1,6 +1,5 @@
 package dev.refundfence.store.job;
 
-import org.jooq.Records;
 import static dev.refundfence.schema.Tables.BATCHES;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 

@@ -146,7 +146,9 @@ public record BacklogCounts(Transactions transactions) {
                         REFUND_JOBS.PROVIDER,
                         hoursAgo,
                         DSL.count(),
-                        DSL.count().filterWhere(REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.nowPlus(Duration.ofMinutes(-1)))),
+                        DSL.count()
+                                .filterWhere(
+                                        REFUND_ATTEMPTS.CALLED_AT.gt(DatabaseClock.nowPlus(Duration.ofMinutes(-1)))),
                         DSL.count().filterWhere(outcome.in("unknown", "not_sent")),
                         DSL.count().filterWhere(isSend),
                         DSL.count().filterWhere(isSend, outcome.eq("unknown").or(abandoned)),
@@ -226,7 +228,8 @@ public record BacklogCounts(Transactions transactions) {
                 .groupBy(REFUND_JOBS.WAITS_FOR)
                 .fetchMap(REFUND_JOBS.WAITS_FOR, aggregate);
         return Stream.of(HoldReason.values())
-                .collect(Collectors.toMap(HoldReason::word, hold -> byCause.getOrDefault(Waits.waitsForValue(hold), 0L)));
+                .collect(Collectors.toMap(
+                        HoldReason::word, hold -> byCause.getOrDefault(Waits.waitsForValue(hold), 0L)));
     }
 
     private static Alerts alerts(DSLContext sql) {

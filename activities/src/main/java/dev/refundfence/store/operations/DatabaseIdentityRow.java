@@ -102,7 +102,8 @@ final class DatabaseIdentityRow {
      */
     NamespaceBinding toBinding(Heartbeat heartbeat, long transfersSeen) {
         long transfers = Math.max(countTransfers(sql), row.getUnadopted() ? transfersSeen : 0);
-        return new NamespaceBinding(tables(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
+        return new NamespaceBinding(
+                tables(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
     }
 
     static int countTransfers(DSLContext sql) {
@@ -127,7 +128,9 @@ final class DatabaseIdentityRow {
 
     /** Whether this is an old primary, and {@code owner} the server that was adopted in its place. */
     boolean isReplacedBy(NamespaceBinding owner) {
-        return owner.epoch() > row.getEpoch() && isOnRecordedServer() && !owner.server().equals(server);
+        return owner.epoch() > row.getEpoch()
+                && isOnRecordedServer()
+                && !owner.server().equals(server);
     }
 
     /**
@@ -143,7 +146,9 @@ final class DatabaseIdentityRow {
         if (!heartbeat.findsTransitions(sql, row.getEpoch())
                 || !sql.fetchExists(
                         DATABASE_IDENTITY.as("i"),
-                        DSL.condition(Witnesses.ARE_PRESENT, witnesses.presenceParameters().toArray()))) {
+                        DSL.condition(
+                                Witnesses.ARE_PRESENT,
+                                witnesses.presenceParameters().toArray()))) {
             return new Loss("it lacks a commit that this instance has made", self);
         }
         boolean lacksOwners = owner != null

@@ -119,7 +119,8 @@ public final class FailoverMonitor {
     /**
      * The result of a check. {@code ours} describes this database, and {@code owner} the one in the binding, if any.
      */
-    public record CheckResult(State state, NamespaceBinding ours, @Nullable NamespaceBinding owner) {
+    public record CheckResult(
+            State state, NamespaceBinding ours, @Nullable NamespaceBinding owner) {
 
         /** Whether this process may go on using the database. */
         public boolean isUsable() {
@@ -242,15 +243,18 @@ public final class FailoverMonitor {
     /** {@code answeredElsewhere}: whether a challenge was answered with a heartbeat that this database lacks. */
     private record Comparison(CheckResult finding, InstanceHeartbeats others, boolean answeredElsewhere) {}
 
-    private TransactionResult<Comparison> compare(DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
+    private TransactionResult<Comparison> compare(
+            DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
         Transactions.skipHeartbeat(sql);
         NamespaceBinding owner = entry == null ? null : entry.owner();
         InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
-        Loss unseen = others.possibleLossAtRestart(entry != null && owner == null && witnesses.hasUncheckedRestart(others.serverStart()));
+        Loss unseen = others.possibleLossAtRestart(
+                entry != null && owner == null && witnesses.hasUncheckedRestart(others.serverStart()));
         Instant gapStart = others.heartbeatGapStart(lastHeartbeats != null, entry != null && owner == null);
         // The usual check does not lock the identity row. If an instance froze while holding that lock, no other
         // instance could renew its lease.
-        DatabaseIdentityRow identity = unseen == null && gapStart == null ? DatabaseIdentityRow.readIfUnchanged(sql) : null;
+        DatabaseIdentityRow identity =
+                unseen == null && gapStart == null ? DatabaseIdentityRow.readIfUnchanged(sql) : null;
         boolean isUsual = identity != null && identity.findLoss(witnesses, heartbeat, owner) == null;
         if (identity == null || !isUsual) {
             identity = DatabaseIdentityRow.lock(sql);
@@ -262,10 +266,12 @@ public final class FailoverMonitor {
         }
         if (owner != null && identity.isReplacedBy(owner)) {
             identity.requireWritable();
-            return TransactionResult.commit(new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
+            return TransactionResult.commit(
+                    new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
         }
         if (!isUsual) {
-            recordFindings(sql, identity, unseen == null ? identity.findLoss(witnesses, heartbeat, owner) : unseen, gapStart);
+            recordFindings(
+                    sql, identity, unseen == null ? identity.findLoss(witnesses, heartbeat, owner) : unseen, gapStart);
             if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
                 identity.recordOldLeaseEnd(settings.lease());
             }
@@ -278,11 +284,13 @@ public final class FailoverMonitor {
                 && !identity.hasHeartbeat(owner);
         identity.writeHeartbeat(heartbeat, entry != null && !lastWriteFailed);
         others.markSilentInstancesGone(sql);
-        var found = new CheckResult(identity.state(), isUsual ? ours : identity.toBinding(heartbeat, transfersSeen), owner);
+        var found =
+                new CheckResult(identity.state(), isUsual ? ours : identity.toBinding(heartbeat, transfersSeen), owner);
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
     }
 
-    private void recordFindings(DSLContext sql, DatabaseIdentityRow identity, @Nullable Loss loss, @Nullable Instant gapStart) {
+    private void recordFindings(
+            DSLContext sql, DatabaseIdentityRow identity, @Nullable Loss loss, @Nullable Instant gapStart) {
         if (gapStart != null) {
             identity.forgetFutureHeartbeats();
         }
@@ -413,7 +421,10 @@ public final class FailoverMonitor {
                     }
                     String gap = "no heartbeat from " + since + " until " + identity.row.getHeartbeatGapUntil();
                     return resume(
-                            sql, identity, new Action(by.operator(), Kind.CONFIRM_NOT_RESTORED, null, gap, by.reason()), by);
+                            sql,
+                            identity,
+                            new Action(by.operator(), Kind.CONFIRM_NOT_RESTORED, null, gap, by.reason()),
+                            by);
                 });
         obstacleInDatabase = confirmed ? null : obstacleInDatabase;
         return confirmed;
@@ -442,7 +453,8 @@ public final class FailoverMonitor {
             }
             NamespaceBinding ours = found.ours();
             long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
-            NamespaceBinding next = new NamespaceBinding(ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
+            NamespaceBinding next = new NamespaceBinding(
+                    ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
             // Write the binding first. Then every lease on another server ends before the time that the database
             // records as the end of the loss.
             if (write(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
@@ -476,7 +488,8 @@ public final class FailoverMonitor {
         return resume(sql, identity, new Action(by.operator(), Kind.ADOPT_DATABASE, null, null, by.reason()), by);
     }
 
-    private static TransactionResult<Boolean> resume(DSLContext sql, DatabaseIdentityRow identity, Action decision, AuditInfo by) {
+    private static TransactionResult<Boolean> resume(
+            DSLContext sql, DatabaseIdentityRow identity, Action decision, AuditInfo by) {
         identity.allowSends();
         OperatorActions.record(sql, decision);
         sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.CHANGED_AT)

@@ -4,8 +4,8 @@ import static dev.refundfence.schema.Tables.HEARTBEATS;
 
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.Witnesses;
-import dev.refundfence.store.operations.FailoverMonitor.Settings;
 import dev.refundfence.store.operations.DatabaseIdentityRow.Loss;
+import dev.refundfence.store.operations.FailoverMonitor.Settings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -28,7 +28,8 @@ public record NamespaceBinding(
     }
 
     /** The result of a read. {@code owner} is null if none is recorded; {@code version} is for compare-and-set. */
-    public record VersionedBinding(@Nullable NamespaceBinding owner, @Nullable Object version) {}
+    public record VersionedBinding(
+            @Nullable NamespaceBinding owner, @Nullable Object version) {}
 
     /** The binding cannot be read or written. */
     public static final class UnavailableException extends RuntimeException {

@@ -18,8 +18,8 @@ import dev.refundfence.schema.tables.ReviewResolutions;
 import dev.refundfence.sql.TransactionResult;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.RollingScan;
@@ -75,7 +75,8 @@ public final class PersonalContent {
     private static final Condition IS_REFUNDS_PAYMENT = isPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
 
     private static final List<ErasableTable> TABLES = List.of(
-            new ErasableTable(REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), IS_REFUNDS_PAYMENT))),
+            new ErasableTable(
+                    REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), IS_REFUNDS_PAYMENT))),
             new ErasableTable(
                     PROVIDER_OBSERVATIONS,
                     Orphans.IS_OPEN,

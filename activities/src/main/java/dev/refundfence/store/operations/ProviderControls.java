@@ -10,7 +10,6 @@ import dev.refundfence.store.database.OperatorActions.Action;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.database.Transactions;
-import dev.refundfence.store.job.LowBalances;
 import dev.refundfence.store.job.Transitions;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.store.operations.ProviderControls.ProviderControl.Change;

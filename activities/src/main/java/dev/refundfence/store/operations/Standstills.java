@@ -61,7 +61,9 @@ import org.jspecify.annotations.Nullable;
  * @param whyCannotSend why the database or Temporal keeps this instance from sending; null if neither does
  */
 public record Standstills(
-        Transactions transactions, Function<String, @Nullable String> accounts, Supplier<@Nullable Cause> whyCannotSend) {
+        Transactions transactions,
+        Function<String, @Nullable String> accounts,
+        Supplier<@Nullable Cause> whyCannotSend) {
 
     /**
      * How long refunds may wait without progress. It is longer than a restart or the takeover of a claim, and short
@@ -180,8 +182,8 @@ public record Standstills(
     private static List<Standstill> heldForWebhookGaps(DSLContext sql) {
         String cause = Waits.waitsForValue(HoldReason.WEBHOOK_GAP);
         return sql.select(REFUND_JOBS.fields())
-                .from(WaitingRefunds.joinRefunds(
-                        WaitingRefunds.longestWaitingIds(sql, group -> group.waitsFor().equals(cause), DSL.noCondition(), 1)))
+                .from(WaitingRefunds.joinRefunds(WaitingRefunds.longestWaitingIds(
+                        sql, group -> group.waitsFor().equals(cause), DSL.noCondition(), 1)))
                 .fetchInto(REFUND_JOBS)
                 .map(row -> new Standstill(row.getProvider(), Cause.WEBHOOK_GAP, Jobs.key(row)));
     }
@@ -190,7 +192,8 @@ public record Standstills(
      * Finds a refund that has waited since that time for a send or a look-up, while the provider has answered no such
      * call for any refund. Null if there is none.
      */
-    private static @Nullable QueuedRefund findStuck(DSLContext sql, Account account, List<QueuedRefund> sample, Instant since) {
+    private static @Nullable QueuedRefund findStuck(
+            DSLContext sql, Account account, List<QueuedRefund> sample, Instant since) {
         for (NextAction kind : NextAction.values()) {
             Optional<QueuedRefund> stuck = sample.stream()
                     .filter(waiting -> waiting.waitsFor(kind) && waiting.isDueSince(since))
@@ -294,7 +297,10 @@ public record Standstills(
         // If the refund has the provider's id, a look-up has found it, and its unanswered sends no longer count.
         boolean isUnansweredTwice(NextAction kind) {
             return (kind != NextAction.SEND || row.getProviderRefundId() == null)
-                    && lastTwoCalls(kind).stream().filter(QueuedRefund::isUnanswered).count() == 2;
+                    && lastTwoCalls(kind).stream()
+                                    .filter(QueuedRefund::isUnanswered)
+                                    .count()
+                            == 2;
         }
 
         List<RefundAttemptsRecord> lastTwoCalls(NextAction kind) {

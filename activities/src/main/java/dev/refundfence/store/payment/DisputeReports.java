@@ -36,7 +36,9 @@ public final class DisputeReports {
     public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DISPUTE_REPORTS.EVENT_AT)
                 .from(DISPUTE_REPORTS)
-                .where(PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)), DISPUTE_REPORTS.EVENT_AT.isNotNull())
+                .where(
+                        PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)),
+                        DISPUTE_REPORTS.EVENT_AT.isNotNull())
                 .orderBy(DISPUTE_REPORTS.EVENT_AT)
                 .fetch(DISPUTE_REPORTS.EVENT_AT);
     }
@@ -48,7 +50,11 @@ public final class DisputeReports {
      * @param earlier the dispute's stored reports
      */
     static boolean save(
-            DSLContext sql, Payment.ProviderRef at, Dispute dispute, boolean fromRead, List<DisputeReportsRecord> earlier) {
+            DSLContext sql,
+            Payment.ProviderRef at,
+            Dispute dispute,
+            boolean fromRead,
+            List<DisputeReportsRecord> earlier) {
         Money amount = dispute.amount();
         Instant reportedAt = fromRead ? laterThanAll(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
         var report = new DisputeReportsRecord();
@@ -166,8 +172,8 @@ public final class DisputeReports {
     /** A dispute is open if its report "open" is newer than its reports "won" and "lost". Otherwise the deciding report counts. */
     static Status currentStatus(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord open = find(reports, Status.OPEN);
-        boolean isNewest =
-                open != null && reports.stream().allMatch(other -> hasStatus(other, Status.OPEN) || isNewer(open, other));
+        boolean isNewest = open != null
+                && reports.stream().allMatch(other -> hasStatus(other, Status.OPEN) || isNewer(open, other));
         return isNewest ? Status.OPEN : status(decidingReport(reports));
     }
 
@@ -205,7 +211,10 @@ public final class DisputeReports {
     }
 
     static @Nullable DisputeReportsRecord find(List<DisputeReportsRecord> reports, Status status) {
-        return reports.stream().filter(report -> hasStatus(report, status)).findAny().orElse(null);
+        return reports.stream()
+                .filter(report -> hasStatus(report, status))
+                .findAny()
+                .orElse(null);
     }
 
     static boolean hasStatus(DisputeReportsRecord report, Status status) {

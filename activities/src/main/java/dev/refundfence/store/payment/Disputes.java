@@ -2,11 +2,11 @@ package dev.refundfence.store.payment;
 
 import static dev.refundfence.schema.Tables.DISPUTE_REPORTS;
 import static dev.refundfence.schema.Tables.OUTFLOWS;
+import static dev.refundfence.store.payment.DisputeReports.currentStatus;
 import static dev.refundfence.store.payment.DisputeReports.decidingReport;
 import static dev.refundfence.store.payment.DisputeReports.find;
 import static dev.refundfence.store.payment.DisputeReports.hasStatus;
 import static dev.refundfence.store.payment.DisputeReports.latestTime;
-import static dev.refundfence.store.payment.DisputeReports.currentStatus;
 import static dev.refundfence.store.payment.DisputeReports.status;
 
 import dev.refundfence.core.Money;
@@ -84,7 +84,8 @@ public final class Disputes {
      * Applies the webhook of a loss for which a newer report is stored, as when a read showed the loss first. The webhook may still be
      * news: another amount causes a read, and a new event date may be a second loss, which counts even if operators dismissed the first.
      */
-    private static boolean applyLateLossEvent(LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
+    private static boolean applyLateLossEvent(
+            LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
         boolean isNewEvent = event.reportedAt() != null
                 && 1
                         == payment.sql
@@ -116,7 +117,8 @@ public final class Disputes {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.DISPUTE, reference);
         Money booked = outflow.outflow().amount();
         if (booked == null) {
-            var loss = new ReportedRefund(reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.toOutflowStatus());
+            var loss = new ReportedRefund(
+                    reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.toOutflowStatus());
             outflow.applyReport(loss, origin, null);
             outflow.save();
             if (hasProvidersResult(payment.sql, row)) {
@@ -129,7 +131,8 @@ public final class Disputes {
             outflow.setAmount(lost);
         }
         if (!outflow.outflow().counts()) {
-            outflow.setStatusAfterHint(OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
+            outflow.setStatusAfterHint(
+                    OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, false, false, outflow.now()));
         }
         outflow.save();
         return isHigher;
@@ -164,7 +167,8 @@ public final class Disputes {
             outflow.applyReport(line, origin, null);
             return;
         }
-        outflow.applyReport(new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
+        outflow.applyReport(
+                new ReportedRefund(line.providerRefundId(), ids, line.amount(), line.status()), origin, null);
         // The line may have the right payment and a wrong dispute id, so read the line's payment too.
         PaymentReads.requestForOtherNamedPayments(sql, outflow.row(), line.providerPaymentIds());
     }
@@ -190,7 +194,8 @@ public final class Disputes {
                         .ne(shown.status().word())
                         .or(amount == null ? DSL.falseCondition() : DISPUTE_REPORTS.AMOUNT_MINOR.ne(amount.minor())))
                 .and(meanwhile.apply(DISPUTE_REPORTS.RECEIVED_AT));
-        Condition confirmedAgainstAWin = Outflows.hasReference(at.provider(), at.account(), Outflow.Kind.DISPUTE, shown.id())
+        Condition confirmedAgainstAWin = Outflows.hasReference(
+                        at.provider(), at.account(), Outflow.Kind.DISPUTE, shown.id())
                 .and(OUTFLOWS.OVERRULED.isTrue())
                 .and(meanwhile.apply(OUTFLOWS.CONFIRMED_AT));
         if (payment == null
@@ -210,7 +215,8 @@ public final class Disputes {
                 OUTFLOWS.PROVEN.isNull());
         List<String> named = row == null ? List.of() : Outflows.paymentIds(row);
         if (!named.isEmpty() && nameDifferentPayments(dispute.providerPaymentIds(), named)) {
-            var origin = new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.LATEST_PROOF, false);
+            var origin =
+                    new Origin(at.provider(), at.account(), Outflow.Source.EVENT, Origin.Grade.LATEST_PROOF, false);
             LockedOutflow outflow = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, dispute.id());
             outflow.applyReport(
                     new ReportedRefund(
@@ -247,10 +253,15 @@ public final class Disputes {
         }
         // A changed result is checked by a read, because the order of reports is uncertain: events and reads are dated
         // by different clocks, and a slow read can be older than an event that came meanwhile.
-        boolean overturns = (changed || moved) && !earlier.isEmpty() && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));
+        boolean overturns = (changed || moved)
+                && !earlier.isEmpty()
+                && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));
         // A win that frees money is checked too: it may be older than a second chargeback in a settlement file.
         boolean freesMoney = moved && status == Status.WON;
-        if (status != dispute.status() || overturns || freesMoney || (!fromRead && DisputeReports.isResultAmbiguous(reports))) {
+        if (status != dispute.status()
+                || overturns
+                || freesMoney
+                || (!fromRead && DisputeReports.isResultAmbiguous(reports))) {
             PaymentReads.request(payment);
         }
     }
@@ -275,7 +286,8 @@ public final class Disputes {
             LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(sql, at));
             updateDisputeOpen(payment);
             for (List<DisputeReportsRecord> reports : disputes) {
-                boolean freesMoney = updateOutflow(payment, reports, false) && hasStatus(decidingReport(reports), Status.WON);
+                boolean freesMoney =
+                        updateOutflow(payment, reports, false) && hasStatus(decidingReport(reports), Status.WON);
                 boolean overturns = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
                 // An uncertain result stops sends until the payment is read. Any other result is read in the
                 // background.
@@ -306,8 +318,8 @@ public final class Disputes {
         PaymentsRecord payment = locked.row;
         DisputeReportsRecord deciding = decidingReport(reports);
         String reference = deciding.getDisputeId();
-        Condition itsOutflow =
-                Outflows.hasReference(payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
+        Condition itsOutflow = Outflows.hasReference(
+                payment.getProvider(), payment.getProviderAccount(), Outflow.Kind.DISPUTE, reference);
         if (!hasStatus(deciding, Status.LOST) && !sql.fetchExists(OUTFLOWS, itsOutflow)) {
             return false;
         }
@@ -318,7 +330,8 @@ public final class Disputes {
         Instant decidedAt = was.counts() ? was.confirmedAt() : outflow.row().getReversedAt();
         boolean isLater = decidedAt != null && latestTime(deciding).isAfter(decidedAt);
         boolean isOtherAmount = amount != null && !amount.equals(was.amount());
-        if (was.status().overruled() && (hasStatus(deciding, Status.LOST) ? isNews || isOtherAmount : isNews && isLater)) {
+        if (was.status().overruled()
+                && (hasStatus(deciding, Status.LOST) ? isNews || isOtherAmount : isNews && isLater)) {
             outflow.setStatus(new OutflowStatus(
                     was.state(), was.status().proven(), false, was.status().openHint()));
         }

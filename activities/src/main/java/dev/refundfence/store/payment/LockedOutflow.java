@@ -153,14 +153,16 @@ public final class LockedOutflow {
             if (status.proven() == null) {
                 applyHintDetails(report, origin, job);
                 PaymentReads.requestForOtherNamedPayments(sql, row, namedBefore);
-                PaymentReads.requestForOtherNamedPayments(sql, row, refutable ? report.providerPaymentIds() : List.of());
+                PaymentReads.requestForOtherNamedPayments(
+                        sql, row, refutable ? report.providerPaymentIds() : List.of());
             }
             // If the hint changes the payment or the amount that operators decided on, its "succeeded" does not confirm
             // their decision. It is stored as "unknown", which causes a look-up.
             boolean differs = !paymentKey(before).equals(paymentKey(row))
                     || !Objects.equals(stored, outflow().amount());
-            Status says =
-                    status.overruled() && differs && report.status() == Status.SUCCEEDED ? Status.UNKNOWN : report.status();
+            Status says = status.overruled() && differs && report.status() == Status.SUCCEEDED
+                    ? Status.UNKNOWN
+                    : report.status();
             setStatusAfterHint(status.afterHint(says, refutable, origin.failureIsFinal(), now));
             return true;
         }
@@ -178,7 +180,8 @@ public final class LockedOutflow {
                 && report.status() == Status.SUCCEEDED) {
             status = status.afterHint(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
         }
-        setStatus(status.afterProof(report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
+        setStatus(status.afterProof(
+                report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
         // The reply to our call may be older than the stored proof. If one says "pending" and the other "succeeded",
         // only a new look-up tells which is current.
         boolean mayBeSlow = origin.source() == Outflow.Source.SEND
@@ -218,7 +221,9 @@ public final class LockedOutflow {
         boolean addsNoId = job == null
                 && row.getCaller() == null
                 && Outflows.paymentIds(row).containsAll(report.providerPaymentIds());
-        boolean mayPlace = fromProvider ? providerMaySetPayment(report) : !addsNoId && fileMaySetPayment(report, onlyFromFileOrOperator);
+        boolean mayPlace = fromProvider
+                ? providerMaySetPayment(report)
+                : !addsNoId && fileMaySetPayment(report, onlyFromFileOrOperator);
         if (namesPayment && !staysPlaced && mayPlace) {
             boolean idsDecide = fromProvider
                     && job != null
@@ -259,8 +264,8 @@ public final class LockedOutflow {
      * refund does not move one off an unregistered payment either.
      */
     private boolean fileMaySetPayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
-        boolean mayMove =
-                onlyFromFileOrOperator && (!outflow().counts() || (row.getCaller() == null && report.status() != Status.FAILED));
+        boolean mayMove = onlyFromFileOrOperator
+                && (!outflow().counts() || (row.getCaller() == null && report.status() != Status.FAILED));
         return mayMove
                 || (!row.getOverruled()
                         && row.getCaller() == null

@@ -101,7 +101,8 @@ public final class LockedPayment {
         noteLockAndMayWait(sql);
         return PlainSql.list(
                         sql,
-                        "SELECT " + COLUMNS + " FROM payments FORCE INDEX (PRIMARY) WHERE caller = ? AND payment_id IN ("
+                        "SELECT " + COLUMNS
+                                + " FROM payments FORCE INDEX (PRIMARY) WHERE caller = ? AND payment_id IN ("
                                 + PlainSql.parameters(paymentIds.size()) + ") FOR UPDATE SKIP LOCKED",
                         row -> fromLockedRow(sql, row),
                         Stream.concat(Stream.of(caller), paymentIds.stream()).toArray())
@@ -157,7 +158,8 @@ public final class LockedPayment {
             // All payments of one transaction belong to the same provider account.
             List<Payment.ProviderRef> all = Stream.concat(wanted.get().stream(), Locks.of(sql).held.keySet().stream())
                     .toList();
-            List<String> ids = all.stream().map(Payment.ProviderRef::providerPaymentId).toList();
+            List<String> ids =
+                    all.stream().map(Payment.ProviderRef::providerPaymentId).toList();
             throw new Transactions.RestartTransactionException(
                     again -> lock(
                             again, all.getFirst().provider(), all.getFirst().account(), ids),
@@ -199,7 +201,8 @@ public final class LockedPayment {
         List<PaymentsRecord> rows = payments.stream().map(PaymentTables::newRow).toList();
         rows.forEach(row -> row.setCreatedAt(now));
         PlainSql.insertAll(sql, rows);
-        Set<String> reported = idsWithEarlierReports(sql, payments.stream().map(Payment::providerRef).toList());
+        Set<String> reported = idsWithEarlierReports(
+                sql, payments.stream().map(Payment::providerRef).toList());
         payments.stream()
                 .map(Payment::providerRef)
                 .filter(at -> reported.contains(at.providerPaymentId()))
@@ -209,7 +212,8 @@ public final class LockedPayment {
     /** The provider ids for which {@link #applyEarlierReports} may find something. FOR UPDATE waits for reports that are being stored. */
     private static Set<String> idsWithEarlierReports(DSLContext sql, List<Payment.ProviderRef> payments) {
         Payment.ProviderRef account = payments.getFirst();
-        Object[] ids = payments.stream().map(Payment.ProviderRef::providerPaymentId).toArray();
+        Object[] ids =
+                payments.stream().map(Payment.ProviderRef::providerPaymentId).toArray();
         Object[] accountAndIds = Stream.concat(Stream.of(account.provider(), account.account()), Stream.of(ids))
                 .toArray();
         String among = " IN (" + PlainSql.parameters(ids.length) + ") FOR UPDATE";
@@ -386,7 +390,8 @@ public final class LockedPayment {
         PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {
             List<@Nullable Object> values = new ArrayList<>();
-            String text = "UPDATE payments" + PlainSql.assignments(values, row) + " WHERE caller = ? AND payment_id = ?";
+            String text =
+                    "UPDATE payments" + PlainSql.assignments(values, row) + " WHERE caller = ? AND payment_id = ?";
             Collections.addAll(values, row.getCaller(), row.getPaymentId());
             PlainSql.execute(sql, text, values.toArray());
             row.touched(false);

@@ -208,8 +208,8 @@ public final class Outflows {
             if (isKnownTotal(locked, total.minor())) {
                 return false;
             }
-            unexplained =
-                    new Money(Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
+            unexplained = new Money(
+                    Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
         }
         // The total has no new money, but it may hide a returned refund: alone if it is lower, or offset by a new
         // refund.
@@ -218,7 +218,8 @@ public final class Outflows {
             return true;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
-        countUnexplained(locked, hint.disputeId() == null ? origin : origin.with(Outflow.Source.BANK), reference, unexplained);
+        countUnexplained(
+                locked, hint.disputeId() == null ? origin : origin.with(Outflow.Source.BANK), reference, unexplained);
         return true;
     }
 
@@ -268,18 +269,21 @@ public final class Outflows {
         Origin origin = from.with(Outflow.Source.UNCOLLECTED);
         String id = event.providerPaymentId();
         String reference = Outflow.unexplainedReference(id, event.eventType());
-        LockedPayment payment = LockedPayment.lock(sql, new Payment.ProviderRef(origin.provider(), origin.account(), id));
+        LockedPayment payment =
+                LockedPayment.lock(sql, new Payment.ProviderRef(origin.provider(), origin.account(), id));
         if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
             countUnexplained(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
             LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
-            orphan.applyReport(new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
+            orphan.applyReport(
+                    new ReportedRefund(reference, List.of(id), event.amount(), Status.UNKNOWN), origin, null);
             orphan.save();
         }
     }
 
     /** Reverses the outflow that {@link #countUncollected} has counted, even if operators have confirmed it meanwhile. */
-    public static void reverseUncollected(DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
+    public static void reverseUncollected(
+            DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
         String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
         Long id = sql.fetchValue(OUTFLOWS.ID, hasReference(provider, account, Outflow.Kind.UNEXPLAINED, reference));
         if (id != null) {
@@ -299,7 +303,8 @@ public final class Outflows {
                 && uncollected.minor() != payment.getCapturedMinor();
     }
 
-    private static void countUnexplained(LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
+    private static void countUnexplained(
+            LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
         outflow.setPayment(payment.row);

@@ -25,7 +25,9 @@ final class OutsideEvents {
         }
         Outflow is = Outflows.toOutflow(after);
         if (isOutside
-                && (!wasOutside || moved || !Objects.equals(Outflows.toOutflow(before).amount(), is.amount()))) {
+                && (!wasOutside
+                        || moved
+                        || !Objects.equals(Outflows.toOutflow(before).amount(), is.amount()))) {
             OutboxWriter.publish(sql, "outside.booked", after, is.state(), now);
         }
     }

@@ -1,8 +1,8 @@
 package dev.refundfence.store.payment;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentQuery;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,12 @@ public record Payment(Caller caller, String paymentId, ProviderRef providerRef, 
     public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {
         var amount = new Money(amountMinor, captured.currency());
         return new PaymentQuery(
-                providerRef.provider(), providerRef.account(), providerRef.providerPaymentId(), amount, key, knownRefundedMinor, captured);
+                providerRef.provider(),
+                providerRef.account(),
+                providerRef.providerPaymentId(),
+                amount,
+                key,
+                knownRefundedMinor,
+                captured);
     }
 }

@@ -127,7 +127,9 @@ public final class PaymentReads {
         // Every request raises read_version, so a payment with version 0 needs no query.
         Boolean overdue = payment.getReadVersion() == 0
                 ? null
-                : sql.fetchValue(READ_REQUESTS.OVERDUE, PaymentTables.isPayment(READ_REQUESTS, PaymentTables.providerRef(payment)));
+                : sql.fetchValue(
+                        READ_REQUESTS.OVERDUE,
+                        PaymentTables.isPayment(READ_REQUESTS, PaymentTables.providerRef(payment)));
         if (overdue == null) {
             return PaymentBooks.ReadState.NOT_NEEDED;
         }
@@ -167,7 +169,8 @@ public final class PaymentReads {
                 // The caller has corrected the payment's provider id during the read.
                 return false;
             }
-            if (read instanceof PaymentRead.Described shown && shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
+            if (read instanceof PaymentRead.Described shown
+                    && shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
                 countUnlisted(payment, shown.hint());
             } else if (read instanceof PaymentRead.Described && payment.row.getReadVersion() == claim.version()) {
                 endRequest(payment);

@@ -6,12 +6,12 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.PaymentBooks;
+import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.schema.tables.records.PaymentsRecord;
 import dev.refundfence.store.database.PlainSql;
 import dev.refundfence.store.review.Resolution;
@@ -123,7 +123,8 @@ public final class PaymentTables {
     }
 
     public static Payment.ProviderRef providerRef(PaymentsRecord payment) {
-        return new Payment.ProviderRef(payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
+        return new Payment.ProviderRef(
+                payment.getProvider(), payment.getProviderAccount(), payment.getProviderPaymentId());
     }
 
     /** Selects the payment's rows in {@code refund_jobs}. */

@@ -80,7 +80,8 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
         }
         List<Range> narrower = rangesByCallerAndState(filter);
         return narrower.isEmpty()
-                ? byRequestTime(filter, List.of(new Range("ix_refund_jobs_created", DSL.noCondition())), ADJACENT_WINDOW_SIZE)
+                ? byRequestTime(
+                        filter, List.of(new Range("ix_refund_jobs_created", DSL.noCondition())), ADJACENT_WINDOW_SIZE)
                 : byRequestTime(filter, narrower, SCATTERED_WINDOW_SIZE);
     }
 

@@ -59,7 +59,8 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
                 return null;
             }
             long position = countAhead(sql, row) + 1;
-            return new QueuePosition(position, position == MAX_POSITION ? null : expectedSendAt(sql, row.getProvider(), position));
+            return new QueuePosition(
+                    position, position == MAX_POSITION ? null : expectedSendAt(sql, row.getProvider(), position));
         });
     }
 
@@ -87,7 +88,8 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
             return null;
         }
         BigDecimal setByOperator = controls == null ? null : controls.getRequestsPerSecond();
-        double perSecond = setByOperator == null ? contract.httpLimits().requestsPerSecond() : setByOperator.doubleValue();
+        double perSecond =
+                setByOperator == null ? contract.httpLimits().requestsPerSecond() : setByOperator.doubleValue();
         long seconds = Math.round(position * contract.requestsPerSend() / perSecond);
         return DatabaseClock.read(sql).plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS);
     }

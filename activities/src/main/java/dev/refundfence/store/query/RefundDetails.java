@@ -1,8 +1,8 @@
 package dev.refundfence.store.query;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.store.review.Reviews;

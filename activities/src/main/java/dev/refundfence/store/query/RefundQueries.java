@@ -7,8 +7,8 @@ import static dev.refundfence.schema.Tables.REFUND_TRANSITIONS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.rules.PaymentBooks;
@@ -69,7 +69,8 @@ public record RefundQueries(Transactions transactions) {
         RefundDetails.Refund refund = row.into(RefundDetails.Refund.class);
         Map<String, String> metadata = Jobs.metadata(refund.operationKey(), row.get(REFUND_JOBS.METADATA));
         return new RefundWithExtras(
-                refund, new ValidRefundRequest.Extras(row.get(REFUND_JOBS.REASON), metadata, row.get(REFUND_JOBS.BULK)));
+                refund,
+                new ValidRefundRequest.Extras(row.get(REFUND_JOBS.REASON), metadata, row.get(REFUND_JOBS.BULK)));
     }
 
     /** Everything about that refund; null if there is none. */

@@ -50,7 +50,8 @@ public record RefundSearch(Transactions transactions) {
      * @param next the cursor of the next page; null if all refunds were searched. A short or empty page can have one,
      *     because each page searches only a bounded number of refunds
      */
-    public record Page(List<RefundWithExtras> items, @Nullable PageCursor next) {}
+    public record Page(
+            List<RefundWithExtras> items, @Nullable PageCursor next) {}
 
     /**
      * The total of the matches in one currency and state.

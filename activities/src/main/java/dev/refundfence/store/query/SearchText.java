@@ -81,8 +81,8 @@ record SearchText(List<Range> ranges, Condition matches) {
         Set<String> ids = spellingsIn(sql, PAYMENTS.PROVIDER_PAYMENT_ID, text);
         for (String caller : callers(sql)) {
             ids.addAll(CaseInsensitiveLookup.spellings(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
-            ids.addAll(
-                    CaseInsensitiveLookup.spellings(sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
+            ids.addAll(CaseInsensitiveLookup.spellings(
+                    sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
         }
         Matcher typed = NUMBER.matcher(text);
         if (!typed.matches() || Money.isCurrency(text.replaceFirst("\\h.*", "").toUpperCase(Locale.ROOT))) {

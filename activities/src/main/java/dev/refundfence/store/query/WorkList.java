@@ -8,8 +8,8 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.rules.HoldReason;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Kind;
 import dev.refundfence.store.database.PageCursor;
 import dev.refundfence.store.database.Transactions;
@@ -39,8 +39,11 @@ public record WorkList(Transactions transactions) {
     /** The cause of a refund that waits for a top-up, whether the provider has refused it or queued it. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
-    private static final Set<String> OTHER_LISTED_WAITS =
-            Set.of(WaitingRefunds.RETURNED, Reviews.HELD_APPROVAL, Waits.waitsForValue(HoldReason.DISPUTED), WaitingRefunds.TOP_UP);
+    private static final Set<String> OTHER_LISTED_WAITS = Set.of(
+            WaitingRefunds.RETURNED,
+            Reviews.HELD_APPROVAL,
+            Waits.waitsForValue(HoldReason.DISPUTED),
+            WaitingRefunds.TOP_UP);
 
     private static final Field<Long> ID = DSL.field(DSL.name("id"), Long.class);
     private static final Field<Long> AMOUNT = DSL.field(DSL.name("amount_minor"), Long.class);

@@ -35,7 +35,8 @@ record BookingRules(DecisionFacts situation) {
                 // Operators have decided on this outflow or relied on it, and no decision of theirs stands now.
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
-                || situation.books().outflowsOf(situation.refund()).stream().anyMatch(other -> other.id() != row.getId())
+                || situation.books().outflowsOf(situation.refund()).stream()
+                        .anyMatch(other -> other.id() != row.getId())
                 || situation.refund().refused()
                 || Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.PENDING
                 || Holds.lacksApproval(situation.sql(), situation.refundRow(), situation.payment())
@@ -92,7 +93,9 @@ record BookingRules(DecisionFacts situation) {
         Outflow outflow = Outflows.toOutflow(row);
         boolean ofPayment =
                 row.getCaller() == null ? Outflows.paymentIds(row).isEmpty() : situation.outflow(row.getId()) != null;
-        if (!ofPayment || (outflow.paysRefundId() != null && !situation.refundRow().getId().equals(outflow.paysRefundId()))) {
+        if (!ofPayment
+                || (outflow.paysRefundId() != null
+                        && !situation.refundRow().getId().equals(outflow.paysRefundId()))) {
             return refundIdTaken();
         }
         if (!outflow.counts() && outflow.status().proven() != null) {

@@ -22,12 +22,12 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.job.Waits;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Cases;
 import dev.refundfence.store.payment.DisputeReports;
 import dev.refundfence.store.payment.Disputes;
 import dev.refundfence.store.payment.LockedPayment;
 import dev.refundfence.store.payment.Outflows;
+import dev.refundfence.store.payment.PaymentTables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -209,7 +209,9 @@ record DecisionFacts(
         return job == null
                 ? List.of()
                 : Stream.concat(
-                                Stream.concat(suspects().candidatePayouts().stream(), suspects().dismissedOutflows().stream()),
+                                Stream.concat(
+                                        suspects().candidatePayouts().stream(),
+                                        suspects().dismissedOutflows().stream()),
                                 books.awaitedOutflows().stream()
                                         .filter(outflow -> !job.row().getId().equals(outflow.paysRefundId())))
                         .toList();
@@ -291,7 +293,8 @@ record DecisionFacts(
             case Resolutions.WAITING -> proposal.getVersion().equals(version());
             case Resolutions.REQUESTED ->
                 !refund().state().isClosed()
-                        && proposal.getRequestHash().equals(Holds.approvalDigest(refundRow(), payment.getProviderPaymentId()));
+                        && proposal.getRequestHash()
+                                .equals(Holds.approvalDigest(refundRow(), payment.getProviderPaymentId()));
             default -> false;
         };
     }

@@ -33,7 +33,9 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     /** For booking the refund as a provider's refund that is not the result of our own send, which might then pay a second time. */
     @Nullable
     Refused refusalToBookOtherRefund() {
-        return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayBeBehind() ? refusalToEndUnpaid() : null;
+        return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayBeBehind()
+                ? refusalToEndUnpaid()
+                : null;
     }
 
     /** For dismissing the refund's outflow. Some providers execute a failed refund again when an unanswered send arrives late. */
@@ -71,7 +73,8 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                     "the database has just restarted, and is checked for lost sends; decide in a minute");
         }
         Duration untilArrived = DatabaseClock.timeLeft(
-                history.now(), facts().lastSendBegunAt().map(this::latestArrival).orElse(null));
+                history.now(),
+                facts().lastSendBegunAt().map(this::latestArrival).orElse(null));
         return untilArrived.isPositive() && !isEverySendDeclined() && !isInReviewAfterFailure()
                 ? new Refused(
                         Obstacle.TOO_EARLY,

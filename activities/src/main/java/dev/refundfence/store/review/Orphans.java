@@ -26,12 +26,16 @@ public final class Orphans {
     /** How many observations without a refund one query examines. Dismissed orphans stay in the table, so the scan needs a bound. */
     public static final int SCAN_LIMIT = 10_000;
 
-    private static final Table<?> OBSERVATIONS_BY_JOB = PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
+    private static final Table<?> OBSERVATIONS_BY_JOB =
+            PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
     private static final ProviderObservations SAME_REFUND = PROVIDER_OBSERVATIONS.as("same_refund");
 
     // A webhook says that a refund of another system has failed or was cancelled, so nobody needs to look at it.
-    private static final Condition MOVED_NO_MONEY =
-            SAME_REFUND.KIND.eq("event").and(SAME_REFUND.PROVIDER_KEY.isNull()).and(SAME_REFUND.STATUS_WORD.in("failed", "canceled"));
+    private static final Condition MOVED_NO_MONEY = SAME_REFUND
+            .KIND
+            .eq("event")
+            .and(SAME_REFUND.PROVIDER_KEY.isNull())
+            .and(SAME_REFUND.STATUS_WORD.in("failed", "canceled"));
 
     /** Selects the open orphans in {@code provider_observations}. Dismissing one closes all with the same provider refund id. */
     public static final Condition IS_OPEN = PROVIDER_OBSERVATIONS

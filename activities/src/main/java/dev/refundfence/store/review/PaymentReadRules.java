@@ -31,7 +31,8 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
     /** The read that this resolution needs first; null if none. A resolution that sends needs none, because the send has its own read. */
     @Nullable
     PaymentQuery query(Resolution resolution, boolean isApproval) {
-        long amountMinor = situation.job() == null ? 0 : situation.requestedAmount().minor();
+        long amountMinor =
+                situation.job() == null ? 0 : situation.requestedAmount().minor();
         return needsRead(resolution, isApproval) && contract.showsOutflows()
                 ? PaymentTables.toPayment(situation.payment()).query(amountMinor, null, null)
                 : null;
@@ -46,7 +47,8 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                             .noneMatch(outflow -> outflow.kind() == Kind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
-        return dependsOnOtherOutflows(resolution) || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasOpenSendWithoutKey());
+        return dependsOnOtherOutflows(resolution)
+                || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasOpenSendWithoutKey());
     }
 
     private boolean hasOpenSendWithoutKey() {
@@ -58,7 +60,9 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
         return situation
                 .sql()
                 .selectFrom(REFUND_ATTEMPTS)
-                .where(REFUND_ATTEMPTS.JOB_ID.eq(situation.refundRow().getId()), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
+                .where(
+                        REFUND_ATTEMPTS.JOB_ID.eq(situation.refundRow().getId()),
+                        REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .limit(1)
                 .fetchOptional()
@@ -87,7 +91,8 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
         }
         Instant askedAt = read == null ? situation.history().now() : read.askedAt();
         // We hold the payment's lock, so no look-up can attach such a refund between reading the books and this query.
-        if (RefundsWithoutPayment.ofAnyAmount(situation.sql(), situation.refundRow()).mustBeAwaited(contract, askedAt)) {
+        if (RefundsWithoutPayment.ofAnyAmount(situation.sql(), situation.refundRow())
+                .mustBeAwaited(contract, askedAt)) {
             return new Refused(
                     Obstacle.MAY_BE_PAID,
                     "a refund was reported whose payment is not known yet: try again when it has been looked up");

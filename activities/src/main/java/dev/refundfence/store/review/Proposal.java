@@ -10,7 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param proposedBy the operator's name, at most 128 characters
  */
 public record Proposal(
-        Subject subject, String seenVersion, Resolution resolution, Details details, Justification justification, String proposedBy) {
+        Subject subject,
+        String seenVersion,
+        Resolution resolution,
+        Details details,
+        Justification justification,
+        String proposedBy) {
 
     /** Throws an {@link IllegalArgumentException} that names the field which the resolution lacks or does not take. */
     public Proposal {

@@ -3,14 +3,14 @@ package dev.refundfence.store.review;
 import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
 import dev.refundfence.store.database.OperatorActions;
-import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.database.OperatorActions.Action;
+import dev.refundfence.store.database.OperatorActions.ActionTarget;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.RefundHistory;
 import dev.refundfence.store.review.Proposal.Details;
@@ -85,7 +85,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     /** Why this approver may not approve the proposal; null if they may. {@code author} is null if a caller requested the refund. */
-    ResolutionAnswer.@Nullable Refused refusalOfApprover(@Nullable String author, String approver, OperatorPermissions staff) {
+    ResolutionAnswer.@Nullable Refused refusalOfApprover(
+            @Nullable String author, String approver, OperatorPermissions staff) {
         if (approver.equalsIgnoreCase(author)) {
             return new ResolutionAnswer.Refused(
                     ResolutionAnswer.Obstacle.OWN_RESOLUTION,

@@ -1,6 +1,5 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.schema.tables.records.CasesRecord;
 import static dev.refundfence.schema.Tables.CASES;
 import static dev.refundfence.schema.Tables.SUSPECT_ANSWERS;
 
@@ -10,11 +9,12 @@ import dev.refundfence.core.Worded;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;
-import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.rules.OutflowStatus;
 import dev.refundfence.rules.PaymentBooks;
 import dev.refundfence.rules.RefundPolicy;
+import dev.refundfence.rules.TransitionCause;
+import dev.refundfence.schema.tables.records.CasesRecord;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.store.database.DatabaseClock;
@@ -104,7 +104,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
 
     private void overrule(LockedOutflow outflow, Outflow.State state) {
         outflow.setStatus(outflow.outflow().status().afterOperatorDecision(state));
-        EvidenceApplier.saveOutflow(sql(), locked, outflow, proposed.resolution().word());
+        EvidenceApplier.saveOutflow(
+                sql(), locked, outflow, proposed.resolution().word());
         // A provider without keys has no webhook for a dashboard refund that duplicates the transfer, so read the
         // payment.
         if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
@@ -116,7 +117,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
 
     private void applyToRefund(LockedRefund refund, String actor) {
         RefundJobsRecord row = refund.row;
-        TransitionCause cause = Worded.parse(TransitionCause.class, proposed.resolution().word());
+        TransitionCause cause =
+                Worded.parse(TransitionCause.class, proposed.resolution().word());
         switch (proposed.resolution()) {
             case CONFIRM_SUCCEEDED -> bookAsSucceeded(refund);
             case CONFIRM_NOTHING_MOVED -> {
@@ -158,7 +160,8 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                         && RefundPolicy.hasExhaustedLookUps(refund.facts(), rules.contract())) {
                     refund.history().lostCommits().clearDoubt(row);
                 }
-                row.setNextAction((cause == TransitionCause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
+                row.setNextAction(
+                        (cause == TransitionCause.LOOK_UP_AGAIN ? NextAction.RECONCILE : NextAction.SEND).word());
                 row.setNextRunAt(refund.now());
                 row.setPendingReason("reviewed: " + cause.word());
             }
@@ -210,13 +213,19 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         boolean mayBeSurplus = books.cases().stream()
                 .anyMatch(
                         open -> open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED);
-        return pays == null || mayBeSurplus || books.outflowsOf(books.refund(pays)).size() > 1 ? null : pays;
+        return pays == null
+                        || mayBeSurplus
+                        || books.outflowsOf(books.refund(pays)).size() > 1
+                ? null
+                : pays;
     }
 
     private void answerBothOwed() {
         PaymentBooks books = rules.situation().books();
         PaymentBooks.Refund refund = rules.situation().refund();
-        books.suspects(refund).outflowsBlockingTransfer().forEach(outflow -> storeSuspectAnswer(outflow.id(), null, false));
+        books.suspects(refund)
+                .outflowsBlockingTransfer()
+                .forEach(outflow -> storeSuspectAnswer(outflow.id(), null, false));
         books.suspects(refund).possibleDuplicates().forEach(later -> storeSuspectAnswer(null, later.id(), false));
     }
 

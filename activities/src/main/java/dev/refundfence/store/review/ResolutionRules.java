@@ -53,7 +53,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                     Details likely = resolution == Resolution.CONFIRM_SUCCEEDED
                             ? bookingRules().likelyDetails()
                             : Details.NONE;
-                    return new ReviewState.Choice(resolution, needsSecondOperator(resolution, likely), obstacle(resolution, likely));
+                    return new ReviewState.Choice(
+                            resolution, needsSecondOperator(resolution, likely), obstacle(resolution, likely));
                 })
                 .toList();
     }
@@ -92,7 +93,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 isOwed()
                         || (difference() == CaseReason.BOOKING_DIFFERS
                                 && !situation.ownOutflows(Kind.TRANSFER).isEmpty());
-            case ALREADY_PAID -> isOwed() && !situation.suspects().candidatePayouts().isEmpty();
+            case ALREADY_PAID ->
+                isOwed() && !situation.suspects().candidatePayouts().isEmpty();
             case BOTH_OWED -> isOwed() && hasSuspects();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 situation.books().outflows().stream().anyMatch(outflow -> wouldChange(resolution, outflow));
@@ -137,7 +139,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
 
     private @Nullable Refused obstacle(Resolution resolution, Details details) {
         return switch (resolution) {
-            case CONFIRM_SUCCEEDED -> bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToBookOtherRefund();
+            case CONFIRM_SUCCEEDED ->
+                bookingRules().isResultOfOurSend(details) ? null : sendRules().refusalToBookOtherRefund();
             case CONFIRM_NOTHING_MOVED, ALREADY_PAID ->
                 firstRefusal(
                         () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && stuckPendingOutflow() != null
@@ -265,7 +268,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 .toList();
         return awaited.isEmpty()
                 ? refusalIfSuspects(
-                        situation.suspects().outflowsBlockingTransfer(), situation.suspects().possibleDuplicates())
+                        situation.suspects().outflowsBlockingTransfer(),
+                        situation.suspects().possibleDuplicates())
                 : refusalForUnconfirmed(awaited.getLast());
     }
 
@@ -277,7 +281,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
         // reason.
         return Stream.concat(
                         Stream.ofNullable(situation.refundRow().getReviewReason()),
-                        Stream.ofNullable(situation.history().lastRefusalReason()).map(ReviewReason::word))
+                        Stream.ofNullable(situation.history().lastRefusalReason())
+                                .map(ReviewReason::word))
                 .filter(POSSIBLY_NOT_OWED_REASONS::contains)
                 .findFirst()
                 .map(reason -> new Refused(
@@ -350,7 +355,9 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
     Outflow stuckPendingOutflow() {
         List<Outflow> own = situation.books().outflowsOf(situation.refund());
         boolean onlyPeopleCanTell = contract.lookup().ways().isEmpty()
-                && ReviewReason.PENDING_TOO_LONG.word().equals(situation.refundRow().getReviewReason());
+                && ReviewReason.PENDING_TOO_LONG
+                        .word()
+                        .equals(situation.refundRow().getReviewReason());
         return onlyPeopleCanTell && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 

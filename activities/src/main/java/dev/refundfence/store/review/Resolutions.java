@@ -22,8 +22,8 @@ import dev.refundfence.store.job.Holds;
 import dev.refundfence.store.job.Jobs;
 import dev.refundfence.store.job.LockedRefund;
 import dev.refundfence.store.job.RefundHistory;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.LockedPayment;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.review.DecisionStep.ReadFirst;
 import dev.refundfence.store.review.Proposal.Details;
 import dev.refundfence.store.review.ResolutionAnswer.Applied;
@@ -170,43 +170,54 @@ public final class Resolutions {
         if (!staff.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
             return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
-        return decideOnProposal(id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, staff), (locked, stored) -> {
-            ReviewResolutionsRecord row = stored.row();
-            DecisionFacts situation = locked.situation();
-            Refused notThisApprover = stored.refusalOfApprover(stored.author(situation), approver, staff);
-            if (notThisApprover != null) {
-                return refuse(notThisApprover);
-            }
-            if (!stored.isOpen()) {
-                // A repeated approval commits too, to raise the heartbeat by which lost commits are noticed: the first
-                // COMMIT may have gone unconfirmed. startsWith, because a send's stored effect omits the payment's
-                // other money.
-                return effect.startsWith(row.getEffect()) ? TransactionResult.commit(answerToRepeat(row)) : refuse(CHANGED);
-            }
+        return decideOnProposal(
+                id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, staff), (locked, stored) -> {
+                    ReviewResolutionsRecord row = stored.row();
+                    DecisionFacts situation = locked.situation();
+                    Refused notThisApprover = stored.refusalOfApprover(stored.author(situation), approver, staff);
+                    if (notThisApprover != null) {
+                        return refuse(notThisApprover);
+                    }
+                    if (!stored.isOpen()) {
+                        // A repeated approval commits too, to raise the heartbeat by which lost commits are noticed:
+                        // the first
+                        // COMMIT may have gone unconfirmed. startsWith, because a send's stored effect omits the
+                        // payment's
+                        // other money.
+                        return effect.startsWith(row.getEffect())
+                                ? TransactionResult.commit(answerToRepeat(row))
+                                : refuse(CHANGED);
+                    }
 
-            if (!situation.isCurrent(row)) {
-                return markOutdated(locked, stored);
-            }
-            String now = situation.effect(row);
-            if (!now.equals(effect)) {
-                return refuse(new Refused(
-                        Obstacle.REVIEW_CHANGED,
-                        "look again: the effect of proposal " + id + " is '" + now + "', not the one you approved"));
-            }
-            DecisionStep refused = stored.resolution() == Resolution.SEND
-                    ? SendProposal.approve(
-                            Objects.requireNonNull(locked.refund()), stored, situation.otherMoney(), approver, limits)
-                    : apply(locked, stored, approver, manner);
-            if (refused != null) {
-                return refuse(refused);
-            }
-            stored.writeAuditLog(situation, Kind.APPROVE_RESOLUTION, approver, row.getReason());
-            return TransactionResult.commit(new Applied(id, false));
-        });
+                    if (!situation.isCurrent(row)) {
+                        return markOutdated(locked, stored);
+                    }
+                    String now = situation.effect(row);
+                    if (!now.equals(effect)) {
+                        return refuse(new Refused(
+                                Obstacle.REVIEW_CHANGED,
+                                "look again: the effect of proposal " + id + " is '" + now
+                                        + "', not the one you approved"));
+                    }
+                    DecisionStep refused = stored.resolution() == Resolution.SEND
+                            ? SendProposal.approve(
+                                    Objects.requireNonNull(locked.refund()),
+                                    stored,
+                                    situation.otherMoney(),
+                                    approver,
+                                    limits)
+                            : apply(locked, stored, approver, manner);
+                    if (refused != null) {
+                        return refuse(refused);
+                    }
+                    stored.writeAuditLog(situation, Kind.APPROVE_RESOLUTION, approver, row.getReason());
+                    return TransactionResult.commit(new Applied(id, false));
+                });
     }
 
     /** Applies an approved proposal and returns null, or returns what stops it now. */
-    private @Nullable DecisionStep apply(Locked locked, ProposedResolution stored, String approver, DecisionMode manner) {
+    private @Nullable DecisionStep apply(
+            Locked locked, ProposedResolution stored, String approver, DecisionMode manner) {
         DecisionFacts situation = locked.situation();
         DecisionStep refused = refusal(situation, stored.resolution(), stored.details(), manner, locked.read(), true);
         if (refused == null) {
@@ -300,7 +311,8 @@ public final class Resolutions {
                 && (!resolution.isAllowedInBulk()
                         || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.stuckPendingOutflow() != null))) {
             return new Refused(
-                    Obstacle.NOT_IN_BULK, resolution.word() + " is not allowed in bulk here: decide this refund by itself");
+                    Obstacle.NOT_IN_BULK,
+                    resolution.word() + " is not allowed in bulk here: decide this refund by itself");
         }
         Refused refused = rules.refusal(resolution, details);
         var reads = new PaymentReadRules(situation, rules.contract());
@@ -351,9 +363,11 @@ public final class Resolutions {
     }
 
     /** {@code refund} is null for a decision about the payment, and {@code read} until the payment has been read at its provider. */
-    private record Locked(@Nullable LockedRefund refund, DecisionFacts situation, PaymentReadRules.@Nullable CompletedRead read) {}
+    private record Locked(
+            @Nullable LockedRefund refund, DecisionFacts situation, PaymentReadRules.@Nullable CompletedRead read) {}
 
-    private static @Nullable Locked lock(DSLContext sql, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
+    private static @Nullable Locked lock(
+            DSLContext sql, Subject subject, PaymentReadRules.@Nullable CompletedRead read) {
         if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
             LockedPayment payment = LockedPayment.lock(sql, caller.value(), paymentId);
             return payment == null ? null : new Locked(null, DecisionFacts.of(payment, null), read);
@@ -369,6 +383,8 @@ public final class Resolutions {
         }
         RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
         PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getCaller(), row.getPaymentId());
-        return row == null || payment == null ? null : DecisionFacts.readWithoutLock(sql, payment, RefundHistory.read(sql, row));
+        return row == null || payment == null
+                ? null
+                : DecisionFacts.readWithoutLock(sql, payment, RefundHistory.read(sql, row));
     }
 }

@@ -7,9 +7,9 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.store.database.Filters.equalIfGiven;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.CaseReason;

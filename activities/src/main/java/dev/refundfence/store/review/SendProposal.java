@@ -53,7 +53,8 @@ final class SendProposal {
                 ? null
                 : new Refused(
                         Obstacle.DAILY_LIMIT_EXCEEDED,
-                        "this would take " + row.getCaller() + " over its daily limit (refunds.callers." + row.getCaller()
+                        "this would take " + row.getCaller() + " over its daily limit (refunds.callers."
+                                + row.getCaller()
                                 + ".limits); approve it after 00:00 UTC, or when the limit is raised");
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.store.review;
 
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.RefundKey;
 
 /** What a decision is about. */
 public sealed interface Subject {

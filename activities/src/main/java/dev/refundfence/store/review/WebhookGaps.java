@@ -1,6 +1,5 @@
 package dev.refundfence.store.review;
 
-import java.util.Objects;
 import static dev.refundfence.schema.Tables.CLOSED_WEBHOOK_GAPS;
 import static dev.refundfence.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.schema.Tables.PAYMENTS;
@@ -20,6 +19,7 @@ import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -198,7 +198,8 @@ public final class WebhookGaps {
     /** Every change of the provider's gap, or of a proposal about it, takes this lock first. */
     private static ClosedWebhookGapsRecord lock(DSLContext sql, String provider) {
         sql.execute(
-                "INSERT INTO closed_webhook_gaps (provider) VALUES (?) ON DUPLICATE KEY UPDATE provider = provider", provider);
+                "INSERT INTO closed_webhook_gaps (provider) VALUES (?) ON DUPLICATE KEY UPDATE provider = provider",
+                provider);
         return sql.selectFrom(CLOSED_WEBHOOK_GAPS)
                 .where(CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider))
                 .forUpdate()

@@ -5,8 +5,8 @@ import static dev.refundfence.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.schema.Tables.SETTLEMENT_LINES;
 
-import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.SettlementLine.Status;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.rules.Outflow;
 import dev.refundfence.store.database.Transactions;
@@ -80,11 +80,15 @@ record AbsentRefunds(Transactions transactions, Content account) {
         Stream<Status> showing = isReturn
                 ? Stream.of(Status.FAILED, Status.RETURNED)
                 : Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED);
-        return sql.select(OUTFLOWS.REFERENCE, RecordMatcher.selectInBooks(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY), bookedAt)
+        return sql.select(
+                        OUTFLOWS.REFERENCE,
+                        RecordMatcher.selectInBooks(OUTFLOWS.AMOUNT_MINOR, OUTFLOWS.CURRENCY),
+                        bookedAt)
                 .from(bookings)
                 .where(which, bookedAt.isNotNull(), OUTFLOWS.KIND.eq(Outflow.Kind.REFUND.word()))
                 // No file can name a refund that has no id at its provider.
-                .and(OUTFLOWS.REFERENCE.ne(DSL.concat(DSL.inline(ParsedRefund.LOCAL_ID_PREFIX), REFUND_JOBS.PROVIDER_KEY)))
+                .and(OUTFLOWS.REFERENCE.ne(
+                        DSL.concat(DSL.inline(ParsedRefund.LOCAL_ID_PREFIX), REFUND_JOBS.PROVIDER_KEY)))
                 // An earlier refund that the caller declared is not expected in any period, because its date is
                 // unverified.
                 .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))

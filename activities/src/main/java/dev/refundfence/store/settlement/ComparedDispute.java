@@ -117,7 +117,8 @@ record ComparedDispute(
                 .map(SettlementLine::providerPaymentIds)
                 .distinct()
                 .count();
-        return (payments > 1 || chargebackVariants(linesInAllFiles).distinct().count() > countEntries(Status.CHARGEBACK))
+        return (payments > 1
+                        || chargebackVariants(linesInAllFiles).distinct().count() > countEntries(Status.CHARGEBACK))
                 && (outflow == null || outflow.status().proven() == null);
     }
 
@@ -147,7 +148,8 @@ record ComparedDispute(
         long unreversed = countEntries(Status.CHARGEBACK) - countEntries(Status.CHARGEBACK_REVERSED);
         return (unreversed == 0 || (unreversed == 1 && back > 0))
                 && sum(Status.CHARGEBACK) - back == booked.minor()
-                && linesInAllFiles.stream().allMatch(line -> line.amount().currency().equals(booked.currency()));
+                && linesInAllFiles.stream()
+                        .allMatch(line -> line.amount().currency().equals(booked.currency()));
     }
 
     /** The date of the newest line with this status; null if there is none, or if one has no date. */

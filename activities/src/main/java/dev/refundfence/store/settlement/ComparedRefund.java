@@ -34,7 +34,9 @@ record ComparedRefund(
         }
         if (recorded.bookedAt() != null && !isBooked()) {
             // We booked this refund under another provider id. The line's id may be an earlier attempt that came back.
-            if (countingOutflow == null && has(linesInAllFiles, Status.SUCCEEDED) && has(linesInAllFiles, Status.RETURNED)) {
+            if (countingOutflow == null
+                    && has(linesInAllFiles, Status.SUCCEEDED)
+                    && has(linesInAllFiles, Status.RETURNED)) {
                 return unlessAmountDiffers(DifferenceKind.CAME_BACK);
             }
             return movedNothing() ? null : DifferenceKind.TWICE;
@@ -69,9 +71,11 @@ record ComparedRefund(
         if (difference == null) {
             // Store an agreeing line if the id is unproven: operators may have booked it on another payment than the
             // line's.
-            boolean isUnproven = countingOutflow != null && countingOutflow.status().proven() == null;
+            boolean isUnproven =
+                    countingOutflow != null && countingOutflow.status().proven() == null;
             // Also if only our records show a return. The file may be older, or the provider has paid after all.
-            boolean lacksReturn = recorded != null && recorded.inBooks().state().equals("returned") && !isUndone(linesInAllFiles);
+            boolean lacksReturn =
+                    recorded != null && recorded.inBooks().state().equals("returned") && !isUndone(linesInAllFiles);
             return linesInFile.stream()
                     .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
                     .toList();
@@ -95,8 +99,8 @@ record ComparedRefund(
     private boolean isRepeated(Status status) {
         return has(linesInFile, status)
                 && linesInAllFiles.stream()
-                                .filter(line ->
-                                        line.status() == status && !line.bookingId().isEmpty())
+                                .filter(line -> line.status() == status
+                                        && !line.bookingId().isEmpty())
                                 .map(SettlementLine::bookingId)
                                 .distinct()
                                 .count()

@@ -84,7 +84,8 @@ record FileComparison(Transactions transactions, SettlementFile file) {
                 .filter(row -> row.get(SETTLEMENT_LINES.FILE_ID) == file.id())
                 .map(FileComparison::line)
                 .toList();
-        RecordMatcher books = new RecordMatcher(sql, file.content().provider(), file.content().account());
+        RecordMatcher books =
+                new RecordMatcher(sql, file.content().provider(), file.content().account());
         return new Chunk(
                 refunds(books, byId(here, false), byId(all, false)),
                 disputes(books, byId(here, true), byId(all, true)));
@@ -98,22 +99,29 @@ record FileComparison(Transactions transactions, SettlementFile file) {
     }
 
     private static List<ComparedRefund> refunds(
-            RecordMatcher books, Map<String, List<SettlementLine>> inFile, Map<String, List<SettlementLine>> everywhere) {
-        Map<String, RecordMatcher.Refund> found =
-                books.findRefunds(everywhere.values().stream().flatMap(List::stream).toList());
+            RecordMatcher books,
+            Map<String, List<SettlementLine>> inFile,
+            Map<String, List<SettlementLine>> everywhere) {
+        Map<String, RecordMatcher.Refund> found = books.findRefunds(
+                everywhere.values().stream().flatMap(List::stream).toList());
         Map<String, OutflowsRecord> outflows = books.outflows(Outflow.Kind.REFUND, inFile.keySet());
         List<ComparedRefund> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
-            Outflow counting =
-                    row != null && row.getCaller() != null && Outflows.toOutflow(row).counts() ? Outflows.toOutflow(row) : null;
+            Outflow counting = row != null
+                            && row.getCaller() != null
+                            && Outflows.toOutflow(row).counts()
+                    ? Outflows.toOutflow(row)
+                    : null;
             compared.add(new ComparedRefund(here, everywhere.getOrDefault(id, here), found.get(id), counting));
         });
         return compared;
     }
 
     private static List<ComparedDispute> disputes(
-            RecordMatcher books, Map<String, List<SettlementLine>> inFile, Map<String, List<SettlementLine>> everywhere) {
+            RecordMatcher books,
+            Map<String, List<SettlementLine>> inFile,
+            Map<String, List<SettlementLine>> everywhere) {
         Map<String, OutflowsRecord> outflows = books.outflows(Outflow.Kind.DISPUTE, inFile.keySet());
         List<ComparedDispute> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
@@ -125,7 +133,8 @@ record FileComparison(Transactions transactions, SettlementFile file) {
                     row == null ? List.of() : Outflows.paymentIds(row),
                     row == null || row.getCaller() == null
                             ? null
-                            : RecordMatcher.toOutsideRefund(row, here.getFirst().amount()).inBooks()));
+                            : RecordMatcher.toOutsideRefund(row, here.getFirst().amount())
+                                    .inBooks()));
         });
         return compared;
     }

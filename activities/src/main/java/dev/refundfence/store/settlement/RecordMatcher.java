@@ -101,7 +101,8 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
         outflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
                 .filter(row -> row.getCaller() != null && (row.getCountedAt() != null || row.getProven() != null))
                 .forEach(row -> found.putIfAbsent(
-                        row.getReference(), toOutsideRefund(row, Objects.requireNonNull(amounts.get(row.getReference())))));
+                        row.getReference(),
+                        toOutsideRefund(row, Objects.requireNonNull(amounts.get(row.getReference())))));
         return found;
     }
 

@@ -120,6 +120,16 @@ final class StatementBuilder {
         });
         long open = counts.stream().mapToLong(Count::open).sum();
         return new Statement(
-                file, now, since, until, open, totals, counts, differences, refundsBeforeSince, bookedAfterLastRow, amountsNotCompared);
+                file,
+                now,
+                since,
+                until,
+                open,
+                totals,
+                counts,
+                differences,
+                refundsBeforeSince,
+                bookedAfterLastRow,
+                amountsNotCompared);
     }
 }

@@ -99,13 +99,16 @@ public final class Statements {
     private static boolean isBefore(List<SettlementLine> lines, @Nullable Instant since) {
         return since != null
                 && lines.stream()
-                        .allMatch(line -> line.bookedAt() != null && line.bookedAt().isBefore(since));
+                        .allMatch(line ->
+                                line.bookedAt() != null && line.bookedAt().isBefore(since));
     }
 
     private static void add(StatementBuilder tally, Absent refund, Instant periodFrom) {
         if (!refund.bookedAt().isBefore(periodFrom)) {
             tally.add(
-                    refund.isReturn() ? StatementBuilder.Column.CAME_BACK_IN_BOOKS : StatementBuilder.Column.REFUNDED_IN_BOOKS,
+                    refund.isReturn()
+                            ? StatementBuilder.Column.CAME_BACK_IN_BOOKS
+                            : StatementBuilder.Column.REFUNDED_IN_BOOKS,
                     refund.inBooks().amount());
         } else if (!refund.isReturn()) {
             tally.add(StatementBuilder.Column.CARRIED_OVER, refund.inBooks().amount());
@@ -129,7 +132,8 @@ public final class Statements {
         Content account = file.content();
         return transactions.write(sql -> {
             Instant dueBefore = DatabaseClock.read(sql).minus(delay);
-            FileComparison.Chunk inFile = new FileComparison(transactions, file).compare(sql, List.of(providerRefundId));
+            FileComparison.Chunk inFile =
+                    new FileComparison(transactions, file).compare(sql, List.of(providerRefundId));
             Optional<Difference> seen = Stream.of(
                             inFile.refunds().stream().flatMap(Statements::difference),
                             inFile.disputes().stream().flatMap(Statements::difference),
@@ -201,7 +205,8 @@ public final class Statements {
                         .where(SettlementFiles.isStoredFileOf(file.content()))
                         .fetchSingle()
                         .value1());
-        return Collections.max(List.of(periodStart.minus(CARRY_OVER_PERIOD), Collections.min(List.of(periodStart, firstFile))));
+        return Collections.max(
+                List.of(periodStart.minus(CARRY_OVER_PERIOD), Collections.min(List.of(periodStart, firstFile))));
     }
 
     private static Stream<Difference> difference(ComparedRefund refund) {
@@ -215,8 +220,8 @@ public final class Statements {
 
     private static Stream<Difference> difference(ComparedDispute dispute) {
         return Stream.ofNullable(dispute.difference())
-                .map(kind ->
-                        difference(kind, true, dispute.linesInFile().getFirst(), dispute.linesInAllFiles(), dispute.inBooks()));
+                .map(kind -> difference(
+                        kind, true, dispute.linesInFile().getFirst(), dispute.linesInAllFiles(), dispute.inBooks()));
     }
 
     /** The digest covers the lines of all files, so an explanation of this difference holds in every file's statement. */
@@ -227,7 +232,8 @@ public final class Statements {
             List<SettlementLine> everywhere,
             @Nullable InBooks inBooks) {
         List<String> facts = everywhere.stream()
-                .map(line -> line.status() + " " + line.amount() + " " + line.bookingId() + " " + line.providerPaymentIds())
+                .map(line ->
+                        line.status() + " " + line.amount() + " " + line.bookingId() + " " + line.providerPaymentIds())
                 .distinct()
                 .sorted()
                 .toList();

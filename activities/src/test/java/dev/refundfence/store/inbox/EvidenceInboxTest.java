@@ -5,7 +5,6 @@ import static dev.refundfence.schema.Tables.UNREAD_EVIDENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderEvent.RefundRef;
 import dev.refundfence.provider.ProviderOutcome;
@@ -13,6 +12,7 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;

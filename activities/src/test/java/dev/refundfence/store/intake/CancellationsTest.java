@@ -4,9 +4,9 @@ import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReviewReason;

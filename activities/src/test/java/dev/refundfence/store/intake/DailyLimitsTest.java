@@ -45,7 +45,8 @@ class DailyLimitsTest {
                 .containsOnly("Accepted", "daily_limit_exceeded")
                 .filteredOn("Accepted"::equals)
                 .hasSize(4);
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
     }
 
     @Test

@@ -8,11 +8,11 @@ import static dev.refundfence.store.StoreFixture.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -100,7 +100,9 @@ class AdmissionsTest {
         limit(ONE_IN_100_SECONDS);
         Fence fence = store.claimed(accept("shop", "single", 4, false).getLast());
         store.begin(fence, NextAction.SEND);
-        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("not found")));
+        store.write(
+                fence,
+                new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("not found")));
 
         assertThat(admitOneByOne(2)).contains("single-3");
     }
@@ -158,8 +160,10 @@ class AdmissionsTest {
         }
         store.accepted(payment);
         store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL " + minutesWaited + " MINUTE");
-        ProviderContract contract = CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), readsPayment))
-                .with(new LookupPromise(List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 2, Duration.ofSeconds(30), 3));
+        ProviderContract contract = CONTRACT.with(
+                        new ProviderContract.Capabilities(false, true, Map.of(), readsPayment))
+                .with(new LookupPromise(
+                        List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 2, Duration.ofSeconds(30), 3));
 
         List<Admissions.Work> work =
                 instance(new Admissions.Account(LEDGER, ACCOUNT, contract)).admitDueWork();

@@ -42,7 +42,8 @@ class CallResultTest {
     @Test
     void call_result_is_stored_once_as_a_proof_and_in_the_claims_record() {
         Fence fence = store.sending();
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
+                .isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
         assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
                 .isEqualTo(FencedCalls.StoreOutcome.DUPLICATE);
         store.takenOver(fence);
@@ -71,7 +72,8 @@ class CallResultTest {
         Fence zombie = store.sending();
         store.takenOver(zombie);
         RefundJobsRecord before = store.rows.job(zombie.jobId());
-        assertThat(store.answered(zombie, SEND, StoreFixture.succeeded(zombie))).isEqualTo(FencedCalls.StoreOutcome.LATE);
+        assertThat(store.answered(zombie, SEND, StoreFixture.succeeded(zombie)))
+                .isEqualTo(FencedCalls.StoreOutcome.LATE);
         assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
         assertThat(store.rows.unread(zombie.jobId())).hasSize(1);
     }
@@ -92,7 +94,8 @@ class CallResultTest {
     void call_result_of_a_refund_that_the_database_has_lost_is_given_to_no_other() {
         Fence other = store.sending();
         RefundKey lost = StoreFixture.request("pay-lost", 1).key();
-        assertThat(store.calls.store(success(lost, Rows.foreign(other)))).isEqualTo(FencedCalls.StoreOutcome.REFUND_LOST);
+        assertThat(store.calls.store(success(lost, Rows.foreign(other))))
+                .isEqualTo(FencedCalls.StoreOutcome.REFUND_LOST);
         assertThat(store.rows.observations(other.jobId())).isEmpty();
     }
 
@@ -101,7 +104,8 @@ class CallResultTest {
         Fence fence = store.sending();
         store.answered(Rows.foreign(fence), SEND, new NotSent("rate_limited"));
         assertThat(store.rows.attempt(fence).getOutcome()).isNull();
-        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence))).isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
+        assertThat(store.answered(fence, SEND, StoreFixture.succeeded(fence)))
+                .isEqualTo(FencedCalls.StoreOutcome.IN_TIME);
     }
 
     @Test

@@ -56,7 +56,8 @@ class ClosedRefundTest {
         assertThat(store.rows.paymentOf(job).getRefundedMinor()).isZero();
         assertThat(store.rows.events(job)).endsWith("refund.succeeded", "refund.returned");
         assertThat(store.rows.causes(job)).endsWith("completed", "returned");
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
     }
 
     @Test

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
@@ -161,7 +161,8 @@ class FencedCallsTest {
     @Test
     void resend_is_the_first_request_to_the_byte() {
         Fence again = resending(new Unknown("timeout"));
-        Begun begun = (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "rendered anew");
+        Begun begun =
+                (Begun) store.calls.begin(again, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "rendered anew");
         assertThat(begun.send().sentRequest()).startsWith("request of ");
     }
 

@@ -112,7 +112,10 @@ class HoldsTest {
     void pause_only_delays_a_refund_whatever_words_the_operator_chose(StopReason words) {
         Fence fence = store.claimed(job);
         new ProviderControls(store.transactions)
-                .change(StoreFixture.LEDGER, ProviderControl.Change.PAUSE, new ProviderControl.AuditInfo("ann", words.word()));
+                .change(
+                        StoreFixture.LEDGER,
+                        ProviderControl.Change.PAUSE,
+                        new ProviderControl.AuditInfo("ann", words.word()));
         store.begin(fence, NextAction.SEND);
 
         RefundStatus refund = store.writes.write(fence).refund();
@@ -126,7 +129,8 @@ class HoldsTest {
     void refund_with_an_open_send_is_not_held_and_not_failed() {
         Fence first = store.claimed(job);
         store.begin(first, NextAction.SEND);
-        store.write(first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("resend")));
+        store.write(
+                first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("resend")));
 
         report(OPEN);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo("provider");

@@ -175,7 +175,11 @@ class LostCommitsTest {
         confirmAbsence(job);
         store.asOwner("UPDATE refund_jobs SET created_at = UTC_TIMESTAMP(6)");
         ProviderContract listing = StoreFixture.CONTRACT.with(new ProviderContract.LookupPromise(
-                List.of(ProviderContract.LookupWay.LIST_BY_PAYMENT), Duration.ofSeconds(5), 2, Duration.ofSeconds(30), 3));
+                List.of(ProviderContract.LookupWay.LIST_BY_PAYMENT),
+                Duration.ofSeconds(5),
+                2,
+                Duration.ofSeconds(30),
+                3));
         var calls =
                 new FencedCalls(store.transactions, any -> listing, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         store.rows.isDue(job);
@@ -264,7 +268,8 @@ class LostCommitsTest {
     void refund_that_waited_for_days_before_the_loss_has_a_whole_day_for_its_look_ups() {
         long job = store.accepted();
         store.write(
-                store.claimed(job), new Decision.Reschedule(SEND, Duration.ZERO, Decision.Explanation.because("not captured")));
+                store.claimed(job),
+                new Decision.Reschedule(SEND, Duration.ZERO, Decision.Explanation.because("not captured")));
         passes("3 DAY", job);
         failOver();
         tryToSend(job);

@@ -153,7 +153,8 @@ class ScriptTest {
                 }))
                 .toList());
         tally.conclude(seeds);
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
     }
 
     private static long[] seeds(long usuallyFrom, int usually) {

@@ -140,7 +140,8 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
                 ? Proposal.Details.booking(refundId(resolving.anew()), null)
                 : Proposal.Details.NONE;
         // Unique text: identical text would be the same proposal, which the model does not represent.
-        Proposal.Justification grounds = new Proposal.Justification("seen", "line " + UUID.randomUUID() + " of the script");
+        Proposal.Justification grounds =
+                new Proposal.Justification("seen", "line " + UUID.randomUUID() + " of the script");
         String seen = resolving.version() == null ? version() : refund.versions.get(resolving.version());
         ResolutionAnswer answer = session.resolutions.propose(
                 new Proposal(new Subject.OfRefund(refund.key), seen, resolution, details, grounds, "ann"),

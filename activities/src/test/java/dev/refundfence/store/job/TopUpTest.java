@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -18,7 +19,6 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
-import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.rules.BeginAnswer;

@@ -13,8 +13,8 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.rules.Decision;
 import dev.refundfence.rules.Decision.Explanation;
 import dev.refundfence.rules.RefundTransitions;
@@ -66,7 +66,8 @@ class TransitionsTest {
     void every_row_of_the_table_is_taken_and_leaves_exactly_one_record(RefundTransitions.Row row) {
         long job = take(row);
         assertThat(store.rows.job(job).getState()).isEqualTo(row.to().word());
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
         if (row.event() != null) {
             assertThat(store.rows.events(job)).endsWith(row.event());
         }
@@ -245,7 +246,8 @@ class TransitionsTest {
 
     private static long rescheduled(Fence fence) {
         store.write(
-                fence, new Decision.Reschedule(NextAction.RECONCILE, Duration.ofSeconds(5), Explanation.because("pending")));
+                fence,
+                new Decision.Reschedule(NextAction.RECONCILE, Duration.ofSeconds(5), Explanation.because("pending")));
         return fence.jobId();
     }
 
@@ -255,7 +257,8 @@ class TransitionsTest {
     }
 
     private static long reviewed(Fence fence) {
-        store.write(fence, new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, Explanation.because("nobody knows")));
+        store.write(
+                fence, new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, Explanation.because("nobody knows")));
         return fence.jobId();
     }
 }

@@ -76,7 +76,9 @@ class ConsistencyCheckTest {
         store.accepted(payment);
         store.asOwner("UPDATE payments SET excess_minor = 7, caller = 'lost' WHERE payment_id = '" + payment + "'");
 
-        assertThat(books.findInconsistencies()).extracting(Inconsistency::what).contains("excess_minor", "number of payments");
+        assertThat(books.findInconsistencies())
+                .extracting(Inconsistency::what)
+                .contains("excess_minor", "number of payments");
 
         store.asOwner("UPDATE payments SET excess_minor = 0, caller = 'shop' WHERE caller = 'lost'");
     }
@@ -121,7 +123,8 @@ class ConsistencyCheckTest {
         Payment payment = payment("pay-books", 10_000);
         assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.Registered.class);
         assertThat(store.paymentIntake.register(payment)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
-        assertThat(store.paymentIntake.register(payment("pay-books", 9_999))).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(store.paymentIntake.register(payment("pay-books", 9_999)))
+                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         StoredPayment stored =
                 store.payments.find(StoreFixture.SHOP, "pay-books").orElseThrow();
         assertThat(stored.payment()).isEqualTo(payment);
@@ -131,7 +134,10 @@ class ConsistencyCheckTest {
 
     private static Payment payment(String id, long minor) {
         return new Payment(
-                StoreFixture.SHOP, id, new Payment.ProviderRef("ledger", "default", "debit-1"), new Money(minor, "EUR"));
+                StoreFixture.SHOP,
+                id,
+                new Payment.ProviderRef("ledger", "default", "debit-1"),
+                new Money(minor, "EUR"));
     }
 
     private static Fence completed() {

@@ -7,10 +7,10 @@ import static dev.refundfence.store.operations.FailoverMonitor.State.UNADOPTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
@@ -139,7 +139,8 @@ class FailoverMonitorTest {
     @Test
     void old_primary_is_refused_once_another_server_is_adopted() {
         Object lastBeat = store.transactions.read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats"));
-        registry.replace(registry.read(), new NamespaceBinding(owner().tables(), "the replica", 1, "other", 1, 0, false));
+        registry.replace(
+                registry.read(), new NamespaceBinding(owner().tables(), "the replica", 1, "other", 1, 0, false));
 
         assertThat(watch.check().state()).isEqualTo(REPLACED);
         assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
@@ -159,7 +160,8 @@ class FailoverMonitorTest {
         assertThat(send()).satisfies(CHANGED);
         FailoverMonitor restarted = anotherInstance();
         assertThat(restarted.check().state()).isEqualTo(UNADOPTED);
-        assertThatThrownBy(() -> restarted.adopt(ADA, false)).isInstanceOf(FailoverMonitor.TransfersLostException.class);
+        assertThatThrownBy(() -> restarted.adopt(ADA, false))
+                .isInstanceOf(FailoverMonitor.TransfersLostException.class);
 
         restarted.adopt(ADA, true);
 
@@ -184,7 +186,8 @@ class FailoverMonitorTest {
     }
 
     private void originalBeats(long beat) {
-        registry.replace(registry.read(), new NamespaceBinding(owner().tables(), "the old primary", 0, "other", beat, 0, false));
+        registry.replace(
+                registry.read(), new NamespaceBinding(owner().tables(), "the old primary", 0, "other", beat, 0, false));
     }
 
     @Test
@@ -402,8 +405,8 @@ class FailoverMonitorTest {
         originalBeats(1);
         watch.check();
 
-        assertThat(store.transactions.<Object>read(sql ->
-                        sql.fetchValue("SELECT COUNT(*) FROM database_identity WHERE cancels_lost_until > UTC_TIMESTAMP(6)")))
+        assertThat(store.transactions.<Object>read(sql -> sql.fetchValue(
+                        "SELECT COUNT(*) FROM database_identity WHERE cancels_lost_until > UTC_TIMESTAMP(6)")))
                 .isEqualTo(1L);
     }
 

@@ -61,7 +61,10 @@ class ProviderControlsTest {
         assertThat(paused.changedBy()).isEqualTo("ada");
         assertThat(why(job)).isEqualTo("paused: the provider asked for it");
 
-        assertThat(switches.change(StoreFixture.LEDGER, Change.resume(paused.changedAt()), new AuditInfo("bob", "it is back"))
+        assertThat(switches.change(
+                                StoreFixture.LEDGER,
+                                Change.resume(paused.changedAt()),
+                                new AuditInfo("bob", "it is back"))
                         .pauseReason())
                 .isNull();
         assertThat(store.claim(job).result()).isEqualTo(CLAIMED);
@@ -134,10 +137,13 @@ class ProviderControlsTest {
 
     @Test
     void our_own_pause_leaves_an_operators_reason_alone() {
-        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three")).isTrue();
-        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three")).isFalse();
+        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three"))
+                .isTrue();
+        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three"))
+                .isFalse();
         switches.change("ledger-three", PAUSE, ADA);
-        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three")).isFalse();
+        assertThat(switches.pauseAutomatically("credentials_refused", "ledger-three"))
+                .isFalse();
         assertThat(switches.get("ledger-three").pauseReason()).isEqualTo("the provider asked for it");
     }
 }

@@ -199,11 +199,12 @@ class OutboxTest {
 
     /** Two events a refund, and the second never goes before the first. */
     private static void tenThousandWait(int dueIn) {
-        store.rows.execute("INSERT INTO outbox_events (caller, event_id, job_id, type, payload, created_at, next_try_at)"
-                + " WITH RECURSIVE digit (d) AS (SELECT 0 UNION ALL SELECT d + 1 FROM digit WHERE d < 9)"
-                + " SELECT 'shop', UUID(), 1000000 + a.d + 10 * b.d + 100 * c.d + 1000 * (e.d DIV 2), 'refund.accepted', '{}',"
-                + " UTC_TIMESTAMP(6), UTC_TIMESTAMP(6) + INTERVAL " + dueIn + " SECOND"
-                + " FROM digit a, digit b, digit c, digit e");
+        store.rows.execute(
+                "INSERT INTO outbox_events (caller, event_id, job_id, type, payload, created_at, next_try_at)"
+                        + " WITH RECURSIVE digit (d) AS (SELECT 0 UNION ALL SELECT d + 1 FROM digit WHERE d < 9)"
+                        + " SELECT 'shop', UUID(), 1000000 + a.d + 10 * b.d + 100 * c.d + 1000 * (e.d DIV 2), 'refund.accepted', '{}',"
+                        + " UTC_TIMESTAMP(6), UTC_TIMESTAMP(6) + INTERVAL " + dueIn + " SECOND"
+                        + " FROM digit a, digit b, digit c, digit e");
         store.rows.execute("ANALYZE TABLE outbox_events");
     }
 

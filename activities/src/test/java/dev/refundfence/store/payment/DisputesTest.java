@@ -64,7 +64,8 @@ class DisputesTest {
 
             assertThat(balance(id)).as("%s", steps).isEqualTo(expected);
         }
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -24,8 +24,8 @@ class OutsideRefundOfAccountTest {
     @Test
     void it_still_counts_after_operators_have_booked_a_refund_of_ours_as_it() {
         long job = store.accepted();
-        var origin =
-                new Origin(StoreFixture.LEDGER, StoreFixture.ACCOUNT, Outflow.Source.TOTAL, Origin.Grade.LATEST_PROOF, true);
+        var origin = new Origin(
+                StoreFixture.LEDGER, StoreFixture.ACCOUNT, Outflow.Source.TOTAL, Origin.Grade.LATEST_PROOF, true);
 
         String newest = store.transactions.read(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, job);

@@ -105,8 +105,10 @@ class WorkListTest {
         assertThat(begunBy("ann", items)).extracting(OpenReview::id).containsExactly(proposed.jobId());
         assertThat(begunBy("bob", items)).isEmpty();
         assertThat(items)
-                .filteredOn(item ->
-                        !store.resolutions.reviewState(item.subject()).otherMoney().equals(OtherMoney.NONE))
+                .filteredOn(item -> !store.resolutions
+                        .reviewState(item.subject())
+                        .otherMoney()
+                        .equals(OtherMoney.NONE))
                 .extracting(OpenReview::id)
                 .containsExactly(withSibling);
     }

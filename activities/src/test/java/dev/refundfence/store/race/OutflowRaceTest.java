@@ -53,7 +53,8 @@ class OutflowRaceTest {
 
         assertThat(meetings(start, one, other, serial)).as("stops of %s", one).isGreaterThan(1);
         assertThat(meetings(start, other, one, serial)).as("stops of %s", other).isGreaterThan(1);
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
     }
 
     private static End serial(Start start, Step first, Step second) {

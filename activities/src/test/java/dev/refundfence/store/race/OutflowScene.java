@@ -28,8 +28,8 @@ import dev.refundfence.store.inbox.OutflowLookUps;
 import dev.refundfence.store.intake.DailyLimits;
 import dev.refundfence.store.intake.PaymentIntake;
 import dev.refundfence.store.job.FencedWrites;
-import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.payment.Payment;
+import dev.refundfence.store.payment.PaymentTables;
 import dev.refundfence.store.review.Proposal;
 import dev.refundfence.store.review.Resolution;
 import dev.refundfence.store.review.ResolutionAnswer;
@@ -139,7 +139,10 @@ final class OutflowScene {
             case REGISTER ->
                 RaceStep.word(new PaymentIntake(over)
                         .register(new Payment(
-                                SHOP, payment, new Payment.ProviderRef(LEDGER, ACCOUNT, payment), new Money(10_000, "EUR"))));
+                                SHOP,
+                                payment,
+                                new Payment.ProviderRef(LEDGER, ACCOUNT, payment),
+                                new Money(10_000, "EUR"))));
             case NEW_REFUND ->
                 RaceStep.word(StoreFixture.intake(over, StoreFixture::contract)
                         .accept(StoreFixture.request(payment, AMOUNT.minor())));

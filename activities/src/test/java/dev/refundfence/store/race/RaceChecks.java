@@ -17,7 +17,8 @@ import java.util.stream.LongStream;
 /** The invariants after every race, read from the rows. */
 final class RaceChecks {
 
-    private static final List<String> TAKING = List.of(TransitionCause.CLAIMED.word(), TransitionCause.TAKEN_OVER.word());
+    private static final List<String> TAKING =
+            List.of(TransitionCause.CLAIMED.word(), TransitionCause.TAKEN_OVER.word());
 
     private final RaceScene scene;
     private final RefundJobsRecord job;

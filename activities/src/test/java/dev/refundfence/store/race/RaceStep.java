@@ -63,7 +63,8 @@ enum RaceStep {
             case RESCHEDULE ->
                 store.write(scene.fence(manner), new Decision.Reschedule(NextAction.RECONCILE, Duration.ZERO, why));
             case FAIL -> store.write(scene.fence(manner), new Decision.Fail("card_gone"));
-            case REVIEW -> store.write(scene.fence(manner), new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, why));
+            case REVIEW ->
+                store.write(scene.fence(manner), new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, why));
             case OBSERVE -> observe(store, scene.unheard(manner));
             case CANCEL -> store.cancels.cancel(scene.key());
             case RESOLVE -> scene.resolve(manner);

@@ -44,7 +44,8 @@ class RaceTest {
     @AfterAll
     static void booksAgree() {
         try (StoreFixture closing = store) {
-            assertThat(new ConsistencyCheck(closing.transactions).findInconsistencies()).isEmpty();
+            assertThat(new ConsistencyCheck(closing.transactions).findInconsistencies())
+                    .isEmpty();
         }
     }
 

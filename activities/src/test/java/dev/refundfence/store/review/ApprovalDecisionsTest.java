@@ -44,7 +44,8 @@ class ApprovalDecisionsTest {
 
     @Test
     void approving_needs_an_approver_and_rejecting_either_role() {
-        Approver reviewers = withStaff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER), "bob", Set.of(OperatorPermissions.Role.REVIEWER)));
+        Approver reviewers = withStaff(Map.of(
+                "ann", Set.of(OperatorPermissions.Role.REVIEWER), "bob", Set.of(OperatorPermissions.Role.REVIEWER)));
 
         assertThat(reviewers.approve(shown, "bob")).isEqualTo("ROLE_MISSING");
         assertThat(reviewers.reject(shown, "no", "vera")).isEqualTo("ROLE_MISSING");

@@ -17,7 +17,8 @@ public final class Approver {
     }
 
     public Approver(Transactions transactions, DailyLimits limits, OperatorPermissions staff) {
-        resolutions = new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NOT_READ, staff, limits);
+        resolutions =
+                new Resolutions(transactions, StoreFixture::contract, query -> PaymentRead.NOT_READ, staff, limits);
     }
 
     /** What an approver is shown now. */

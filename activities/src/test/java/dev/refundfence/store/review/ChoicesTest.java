@@ -101,7 +101,8 @@ class ChoicesTest {
         }
 
         assertThat(store.resolutions.reviewState(subject).version()).isEqualTo(standing.version());
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
     }
 
     private void accept(Subject subject, ReviewState.Choice choice) {
@@ -123,7 +124,8 @@ class ChoicesTest {
     /** Names what the page would have filled in. */
     private ResolutionAnswer propose(Subject subject, Resolution resolution) {
         ReviewState standing = store.resolutions.reviewState(subject);
-        List<PaymentBooks.OutflowEntry> shown = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
+        List<PaymentBooks.OutflowEntry> shown = Stream.concat(
+                        standing.outflows().stream(), standing.suspects().stream())
                 .toList();
         Details details = switch (resolution) {
             case CONFIRM_SUCCEEDED ->

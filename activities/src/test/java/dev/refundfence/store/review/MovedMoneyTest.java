@@ -39,7 +39,8 @@ class MovedMoneyTest {
 
     /** Reserved, refunded, excess. */
     private List<Long> balance(long job) {
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
         PaymentsRecord payment = store.rows.paymentOf(job);
         return List.of(payment.getReservedMinor(), payment.getRefundedMinor(), payment.getExcessMinor());
     }

@@ -10,10 +10,10 @@ import static dev.refundfence.store.review.Resolution.SEND_AGAIN;
 import static dev.refundfence.store.review.ReviewFixture.obstacle;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -130,7 +130,8 @@ class ProposalsTest {
                         split.reject(id, "no", "vera")))
                 .map(ReviewFixture::obstacle)
                 .containsOnly(Obstacle.ROLE_MISSING);
-        assertThat(split.approve(id, "send 15.00 EUR", "Bob", DecisionMode.SINGLE)).isInstanceOf(Applied.class);
+        assertThat(split.approve(id, "send 15.00 EUR", "Bob", DecisionMode.SINGLE))
+                .isInstanceOf(Applied.class);
     }
 
     @Test
@@ -155,8 +156,9 @@ class ProposalsTest {
         assertThat(List.of(
                         desk.proposal(job, CONFIRM_NOTHING_MOVED),
                         desk.proposal(desk.paidInReview(1_500), CONFIRM_SUCCEEDED)))
-                .map(proposal ->
-                        limited.propose(proposal, DecisionMode.SINGLE).getClass().getSimpleName())
+                .map(proposal -> limited.propose(proposal, DecisionMode.SINGLE)
+                        .getClass()
+                        .getSimpleName())
                 .containsOnly(answer);
     }
 
@@ -190,7 +192,9 @@ class ProposalsTest {
     void a_refund_that_stays_pending_where_there_is_no_look_up_is_released_by_one_decision_of_two_operators() {
         Fence sent = store.sending();
         store.answered(sent, NextAction.SEND, new ProviderOutcome.Pending("pr-pending", "received"));
-        store.write(sent, new Decision.ManualReview(ReviewReason.PENDING_TOO_LONG, Decision.Explanation.because("no webhook")));
+        store.write(
+                sent,
+                new Decision.ManualReview(ReviewReason.PENDING_TOO_LONG, Decision.Explanation.because("no webhook")));
         store.rows.sendsWereBegun(sent.jobId(), "2 HOUR");
         Proposal release = desk.proposal(sent.jobId(), CONFIRM_NOTHING_MOVED);
         Resolutions blind = withoutLookUp();
@@ -229,8 +233,8 @@ class ProposalsTest {
         assertThat(store.resolutions.propose(desk.proposal(desk.inReview(), LOOK_UP_AGAIN), DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
 
-        var waiting =
-                (AwaitingApproval) store.resolutions.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED), DecisionMode.BULK);
+        var waiting = (AwaitingApproval)
+                store.resolutions.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED), DecisionMode.BULK);
 
         assertThat(store.resolutions.approve(waiting.id(), "release 15.00 EUR", "bob", DecisionMode.BULK))
                 .isInstanceOf(Applied.class);
@@ -314,8 +318,8 @@ class ProposalsTest {
         Proposal mine = desk.proposal(job, LOOK_UP_AGAIN);
         Subject other = new Subject.OfRefund(store.rows.key(desk.inReview()));
 
-        assertThat(obstacle(desk.propose(
-                        new Proposal(other, mine.seenVersion(), LOOK_UP_AGAIN, Details.NONE, mine.justification(), "ann"))))
+        assertThat(obstacle(desk.propose(new Proposal(
+                        other, mine.seenVersion(), LOOK_UP_AGAIN, Details.NONE, mine.justification(), "ann"))))
                 .isEqualTo(Obstacle.REVIEW_CHANGED);
     }
 

@@ -142,7 +142,8 @@ public record ReviewFixture(StoreFixture store) {
 
     /** The reasons of all that is listed, after a check that our records add up. */
     public List<String> reasons() {
-        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies()).isEmpty();
+        assertThat(new ConsistencyCheck(store.transactions).findInconsistencies())
+                .isEmpty();
         return listed().stream().map(OpenReview::reason).toList();
     }
 }

@@ -63,7 +63,8 @@ class SendAgainTest {
         assertThat(sendAgain(review, CONTRACT)).isInstanceOf(ResolutionAnswer.Applied.class);
 
         Fence unheard = store.claimed(review.jobId());
-        var read = new PaymentRead.Described(new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
+        var read = new PaymentRead.Described(
+                new Money(Money.MAX_MINOR, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
         assertThat(calls.begin(unheard, NextAction.SEND, read, 0, send -> "request"))
                 .isInstanceOf(BeginAnswer.Begun.class);
         ExpectedVersion again = store.toReview(unheard);

@@ -111,7 +111,8 @@ class WebhookGapTest {
 
     @Test
     void a_provider_that_lists_only_refunds_waits_because_its_callers_reports_of_disputes_may_be_lost() {
-        contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.by(ProviderContract.LookupWay.LIST_BY_PAYMENT));
+        contract = StoreFixture.CONTRACT.with(
+                ProviderContract.LookupPromise.by(ProviderContract.LookupWay.LIST_BY_PAYMENT));
         failOver("31 DAY");
 
         assertThat(send(store.accepted())).isEqualTo("webhook_gap");

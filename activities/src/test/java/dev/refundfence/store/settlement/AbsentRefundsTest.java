@@ -3,8 +3,8 @@ package dev.refundfence.store.settlement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.store.StoreFixture;
 import dev.refundfence.store.settlement.SettlementFile.Content;

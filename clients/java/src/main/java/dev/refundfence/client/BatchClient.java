@@ -61,7 +61,9 @@ public final class BatchClient {
         String path = BATCHES + "?name=" + URLEncoder.encode("" + file.getFileName(), StandardCharsets.UTF_8);
         BodyPublisher body = BodyPublishers.ofFile(file);
         return answer(http.call(
-                () -> http.signedRequest("POST", path, null, sha256, "text/csv", body), BodyHandlers.ofString(), timeout));
+                () -> http.signedRequest("POST", path, null, sha256, "text/csv", body),
+                BodyHandlers.ofString(),
+                timeout));
     }
 
     /** Reads the batch with its preview and its progress. Another caller's batch is refused as {@code not_found}. */
@@ -101,7 +103,8 @@ public final class BatchClient {
         Path part = Files.write(file.resolveSibling(file.getFileName() + ".part"), NO_BODY);
         try {
             Reply reply = http.call(
-                    () -> http.signedRequest("GET", BATCHES + "/" + id + "/result", null, null, "", BodyPublishers.noBody()),
+                    () -> http.signedRequest(
+                            "GET", BATCHES + "/" + id + "/result", null, null, "", BodyPublishers.noBody()),
                     head -> head.statusCode() == 200
                             ? BodySubscribers.mapping(
                                     BodySubscribers.ofFile(

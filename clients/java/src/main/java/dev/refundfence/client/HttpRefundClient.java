@@ -1,8 +1,8 @@
 package dev.refundfence.client;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;

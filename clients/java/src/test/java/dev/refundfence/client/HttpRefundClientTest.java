@@ -183,7 +183,8 @@ class HttpRefundClientTest {
 
     @Test
     void bad_input_is_refused_by_its_field_and_personal_data_is_not_printed() {
-        assertThatThrownBy(() -> new NewRefund("a key", "pay", REQUEST.amount())).hasMessageStartingWith("key must be");
+        assertThatThrownBy(() -> new NewRefund("a key", "pay", REQUEST.amount()))
+                .hasMessageStartingWith("key must be");
         assertThatThrownBy(() -> new NewRefund("key", "pay", new Money(0, "EUR")))
                 .hasMessageStartingWith("amount must be");
         assertThatThrownBy(() -> new HttpRefundClient(URI.create("https://refunds.example/?a=b"), "shop", SECRET))

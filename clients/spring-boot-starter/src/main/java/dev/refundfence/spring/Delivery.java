@@ -119,7 +119,9 @@ final class Delivery {
         } else {
             // The refund is lost too, but the listeners have had its outcome. It is not requested again, because after
             // a FAILED they may have paid the customer under a new key.
-            retry(claim, "the refund service no longer knows it, although it had reported " + claim.lastNotifiedOutcome());
+            retry(
+                    claim,
+                    "the refund service no longer knows it, although it had reported " + claim.lastNotifiedOutcome());
         }
     }
 
@@ -213,7 +215,8 @@ final class Delivery {
         if (claim.lastNotifiedOutcome() == null) {
             retry(claim, problem);
         } else {
-            outbox.inOwnTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), Duration.ofMinutes(1)));
+            outbox.inOwnTransaction(
+                    () -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), Duration.ofMinutes(1)));
         }
     }
 

@@ -39,8 +39,8 @@ final class EventEndpoint {
     }
 
     ServerResponse receive(ServerRequest request) throws IOException {
-        String body =
-                new String(request.servletRequest().getInputStream().readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
+        String body = new String(
+                request.servletRequest().getInputStream().readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
         Map<String, List<String>> headers = new HashMap<>();
         List.of("webhook-id", "webhook-timestamp", "webhook-signature")
                 .forEach(name -> headers.put(name, request.headers().header(name)));

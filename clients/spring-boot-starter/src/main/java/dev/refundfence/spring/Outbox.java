@@ -290,7 +290,8 @@ final class Outbox {
 
     /** Makes every row that has work left due at time zero, and supersedes their claims. */
     void makeAllDue() {
-        inOwnTransaction(() -> jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
+        inOwnTransaction(() ->
+                jdbc.update("UPDATE refund_outbox SET attempt = attempt + 1, due_at = 0 WHERE due_at IS NOT NULL"));
     }
 
     /**

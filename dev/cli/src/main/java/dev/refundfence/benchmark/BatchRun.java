@@ -171,7 +171,8 @@ final class BatchRun {
             text.write("operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n");
             for (int i = 0; i < lines; i++) {
                 String payment = newPayment();
-                text.write(payment + ",stripe," + payment + "," + BenchDatabase.CAPTURED_MINOR + "," + AMOUNT_MINOR + ",EUR\n");
+                text.write(payment + ",stripe," + payment + "," + BenchDatabase.CAPTURED_MINOR + "," + AMOUNT_MINOR
+                        + ",EUR\n");
             }
         }
         return file;
@@ -188,7 +189,8 @@ final class BatchRun {
     /** Starts the batch, and returns how many refunds it has become. */
     private long startAndAwaitAcceptance() throws Exception {
         requireBatch(batches.start(
-                batchId, Objects.requireNonNull(requireBatch(batches.status(batchId)).digest())));
+                batchId,
+                Objects.requireNonNull(requireBatch(batches.status(batchId)).digest())));
         awaitCursor("accepted_lines");
         return servers.database.refundsOfBatch(batchId);
     }
@@ -212,8 +214,8 @@ final class BatchRun {
     }
 
     private void print(List<Row> singles, Row preview, Row accepted, long reviewsAndCases) {
-        System.out.print(
-                "\n" + servers.describeMachine() + options.bench.describeOptions() + "Stripe's limit: " + options.limit + """
+        System.out.print("\n" + servers.describeMachine() + options.bench.describeOptions() + "Stripe's limit: "
+                + options.limit + """
                  requests a second. The waits are those of one more refund a second, until it reaches Stripe.
 
                 | | refunds | seconds | a second | Stripe's requests a second | median wait | longest wait |

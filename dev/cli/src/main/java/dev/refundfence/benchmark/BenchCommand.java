@@ -37,7 +37,11 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--only", split = ",", paramLabel = "NAME", description = "The contenders to run.")
     Set<Design> only = EnumSet.allOf(Design.class);
 
-    @Option(names = "--skip", split = ",", paramLabel = "PART", description = "The measurements to skip: any of throughput, latency, crash.")
+    @Option(
+            names = "--skip",
+            split = ",",
+            paramLabel = "PART",
+            description = "The measurements to skip: any of throughput, latency, crash.")
     Set<Measurement> skip = EnumSet.noneOf(Measurement.class);
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", description = "The warm-up time, for all contenders together.")
@@ -46,7 +50,10 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--rounds", paramLabel = "N", description = "Rounds of throughput and latency.")
     int rounds = 3;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Seconds of full load for each contender and round.")
+    @Option(
+            names = "--seconds",
+            paramLabel = "SECONDS",
+            description = "Seconds of full load for each contender and round.")
     int seconds = 8;
 
     @Option(

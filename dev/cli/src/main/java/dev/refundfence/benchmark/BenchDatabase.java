@@ -43,7 +43,8 @@ final class BenchDatabase {
     synchronized void keepAsTemplate(String key) {
         // At READ COMMITTED, CREATE TABLE ... SELECT does not lock the row that it reads.
         jdbc.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED");
-        jdbc.execute("CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + byKey(key));
+        jdbc.execute(
+                "CREATE TEMPORARY TABLE product.template AS SELECT * FROM product.refund_jobs WHERE " + byKey(key));
         if (queryNumber("SELECT COUNT(*) FROM product.template WHERE attempt = 0") != 1) {
             throw new IllegalStateException(key + " did not wait, so it cannot be copied; lower --limit");
         }
@@ -55,8 +56,9 @@ final class BenchDatabase {
      */
     synchronized void addCopies(List<Refund> refunds) throws JsonProcessingException {
         Map<String, String> values = new LinkedHashMap<>();
-        for (String column : queryColumn("SELECT column_name FROM information_schema.columns WHERE table_schema = 'product'"
-                + " AND table_name = 'refund_jobs' AND extra NOT REGEXP 'auto_increment|(VIRTUAL|STORED) GENERATED'")) {
+        for (String column : queryColumn(
+                "SELECT column_name FROM information_schema.columns WHERE table_schema = 'product'"
+                        + " AND table_name = 'refund_jobs' AND extra NOT REGEXP 'auto_increment|(VIRTUAL|STORED) GENERATED'")) {
             values.put(column, "template." + column);
         }
         values.put("operation_key", "copy.operation_key");
@@ -89,7 +91,8 @@ final class BenchDatabase {
     }
 
     private static String byKey(String key) {
-        return "caller IN ('" + BenchHttp.CALLER + "', '" + BenchHttp.OTHER_CALLER + "') AND operation_key = '" + key + "'";
+        return "caller IN ('" + BenchHttp.CALLER + "', '" + BenchHttp.OTHER_CALLER + "') AND operation_key = '" + key
+                + "'";
     }
 
     List<String> succeededRefunds(Design design) {
@@ -121,8 +124,8 @@ final class BenchDatabase {
      * server's start, so subtract an earlier reading.
      */
     double statusCounter(String name) {
-        return (double)
-                (queryNumber("SHOW GLOBAL STATUS LIKE '" + name + "'") - queryNumber("SHOW SESSION STATUS LIKE '" + name + "'"));
+        return (double) (queryNumber("SHOW GLOBAL STATUS LIKE '" + name + "'")
+                - queryNumber("SHOW SESSION STATUS LIKE '" + name + "'"));
     }
 
     String durabilitySettings() {

@@ -127,7 +127,8 @@ final class Benchmark {
         }
         if (!options.skip.contains(Measurement.LATENCY)) {
             load.sampleLatency(LATENCY_SAMPLES);
-            servers.progress.say("  " + load.design + ": p50 so far " + Metric.P50.format(load.latencies.median()) + " ms");
+            servers.progress.say(
+                    "  " + load.design + ": p50 so far " + Metric.P50.format(load.latencies.median()) + " ms");
         }
     }
 

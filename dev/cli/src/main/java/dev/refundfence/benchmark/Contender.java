@@ -54,13 +54,15 @@ final class Contender {
         BenchCommand options = servers.options;
         temporal = design == Design.BARE
                 ? Optional.empty()
-                : Optional.of(new ContenderTemporal(progress, SharedServers.LOGS.resolve("" + design), options.productionServer));
+                : Optional.of(new ContenderTemporal(
+                        progress, SharedServers.LOGS.resolve("" + design), options.productionServer));
         javaArguments.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER_OPTIONS);
         if (design == Design.PRODUCT) {
             javaArguments.addAll(options.productJvm);
             javaArguments.addAll(List.of("-jar", "" + Jars.unpack(options.productJar, servers.folder), "serve"));
         } else {
-            javaArguments.addAll(List.of("-cp", System.getProperty("java.class.path"), BaselineMain.class.getName(), design.name()));
+            javaArguments.addAll(
+                    List.of("-cp", System.getProperty("java.class.path"), BaselineMain.class.getName(), design.name()));
         }
         SchemaAccess schema = servers.mysql.createSchema("" + design);
         environment.putAll(settings);
@@ -84,7 +86,8 @@ final class Contender {
         own.put("SERVER_PORT", "" + port);
         own.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
         Path log = SharedServers.LOGS.resolve(design + "/" + name + ".log");
-        var instance = new Instance(progress, new Instance.LaunchSpec("" + design, javaArguments, own, port, healthPort, log));
+        var instance =
+                new Instance(progress, new Instance.LaunchSpec("" + design, javaArguments, own, port, healthPort, log));
         instance.launch();
         return instance;
     }

@@ -1,10 +1,10 @@
 package dev.refundfence.benchmark;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.refundfence.fake.Reply;
-import dev.refundfence.fake.Request;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.fake.Reply;
+import dev.refundfence.fake.Request;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -62,8 +62,8 @@ final class CountingStripe implements AutoCloseable {
      * The environment variables that point a contender at this fake. Time-outs and the contract keep their defaults.
      */
     Map<String, String> settings(int requestsPerSecond) {
-        Map<String, String> settings =
-                new HashMap<>(Map.of(BASE_URL_VARIABLE, "" + stripe.address(), RATE_LIMIT_VARIABLE, "" + requestsPerSecond));
+        Map<String, String> settings = new HashMap<>(
+                Map.of(BASE_URL_VARIABLE, "" + stripe.address(), RATE_LIMIT_VARIABLE, "" + requestsPerSecond));
         stripe.settings()
                 .forEach((key, value) -> settings.put(
                         "REFUNDS_PROVIDERS_STRIPE_" + key.replace('-', '_').toUpperCase(Locale.ROOT), value));

@@ -116,7 +116,8 @@ final class LoadGenerator {
 
     /** Waits until every refund so far has succeeded, and Temporal lists all their workflows as completed. */
     void awaitFinished() throws Exception {
-        Wait.until("all refunds of " + design + " have succeeded", 50, () -> database.succeededCount(design) == requested);
+        Wait.until(
+                "all refunds of " + design + " have succeeded", 50, () -> database.succeededCount(design) == requested);
         Wait.until(
                 "all workflows of " + design + " are completed",
                 100,

@@ -68,8 +68,7 @@ final class MassCommand implements Callable<Integer> {
         try {
             if (!noNaive) {
                 int size = Math.min(refunds, NAIVE_REFUNDS);
-                new MassRun(Design.NAIVE, servers, this, report)
-                        .run(size, size, Math.min(seconds, NAIVE_SECONDS));
+                new MassRun(Design.NAIVE, servers, this, report).run(size, size, Math.min(seconds, NAIVE_SECONDS));
             }
         } finally {
             // A failure of the naive workflow must not lose what was measured before it.

@@ -1,8 +1,8 @@
 package dev.refundfence.benchmark;
 
-import dev.refundfence.benchmark.MassReport.ProbeKind;
-import dev.refundfence.benchmark.MassReport.Probe;
 import dev.refundfence.benchmark.MassReport.MeasuredPeriod;
+import dev.refundfence.benchmark.MassReport.Probe;
+import dev.refundfence.benchmark.MassReport.ProbeKind;
 import java.util.Locale;
 import java.util.Map;
 

@@ -110,7 +110,8 @@ final class MassReport {
             String over = probes.stream().allMatch(Probe::done) ? "" : "over ";
             probes.stream()
                     .max(Comparator.comparingDouble(Probe::waitedSeconds))
-                    .ifPresent(slowest -> column(design).put(kind.row, over + kind.row.format(slowest.waitedSeconds())));
+                    .ifPresent(
+                            slowest -> column(design).put(kind.row, over + kind.row.format(slowest.waitedSeconds())));
         }
     }
 

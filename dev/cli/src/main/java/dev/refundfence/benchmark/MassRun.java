@@ -2,8 +2,8 @@ package dev.refundfence.benchmark;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.benchmark.BaselineMain.Refund;
-import dev.refundfence.benchmark.MassReport.ProbeKind;
 import dev.refundfence.benchmark.MassReport.Probe;
+import dev.refundfence.benchmark.MassReport.ProbeKind;
 import dev.refundfence.benchmark.MassReport.Row;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;

@@ -94,7 +94,8 @@ public final class NaiveWorkflow {
         worker.registerActivitiesImplementations(steps);
         if (limited) {
             WorkerOptions limit = WorkerOptions.newBuilder()
-                    .setMaxTaskQueueActivitiesPerSecond(Integer.parseInt(BaselineMain.environmentVariable(CountingStripe.RATE_LIMIT_VARIABLE)))
+                    .setMaxTaskQueueActivitiesPerSecond(
+                            Integer.parseInt(BaselineMain.environmentVariable(CountingStripe.RATE_LIMIT_VARIABLE)))
                     .build();
             factory.newWorker(LIMITED_QUEUE, limit).registerActivitiesImplementations(steps);
         }
@@ -105,7 +106,8 @@ public final class NaiveWorkflow {
                     .setWorkflowId(ContenderTemporal.workflowId(refund.key()))
                     .setDisableEagerExecution(!local)
                     .build();
-            client.newUntypedWorkflowStub(RefundFlow.class.getSimpleName(), options).start(refund);
+            client.newUntypedWorkflowStub(RefundFlow.class.getSimpleName(), options)
+                    .start(refund);
         };
     }
 }

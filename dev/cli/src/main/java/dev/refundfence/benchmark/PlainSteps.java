@@ -19,10 +19,10 @@ final class PlainSteps implements NaiveWorkflow.Steps {
     static final String BY_KEY = " WHERE operation_key = ?";
 
     final HikariDataSource pool = new HikariDataSource();
-    private final BenchHttp http =
-            new BenchHttp(BenchHttp.CALLER, BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.TIMEOUT);
-    private final String provider =
-            BaselineMain.environmentVariable(BaselineMain.usesStripe() ? CountingStripe.BASE_URL_VARIABLE : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
+    private final BenchHttp http = new BenchHttp(
+            BenchHttp.CALLER, BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.TIMEOUT);
+    private final String provider = BaselineMain.environmentVariable(
+            BaselineMain.usesStripe() ? CountingStripe.BASE_URL_VARIABLE : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
 
     PlainSteps() throws SQLException {
         pool.setJdbcUrl(BaselineMain.environmentVariable("REFUNDS_DB_URL"));
@@ -72,7 +72,9 @@ final class PlainSteps implements NaiveWorkflow.Steps {
         String form = "payment_intent=" + refund.payment() + "&amount=" + refund.amountMinor()
                 + "&metadata[operation_key]=" + refund.key();
         HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(provider + "/v1/refunds"))
-                .header("Authorization", "Bearer " + BaselineMain.environmentVariable("REFUNDS_PROVIDERS_STRIPE_API_KEY"))
+                .header(
+                        "Authorization",
+                        "Bearer " + BaselineMain.environmentVariable("REFUNDS_PROVIDERS_STRIPE_API_KEY"))
                 .header("Idempotency-Key", refund.key())
                 .POST(HttpRequest.BodyPublishers.ofString(form)));
         if (answer.statusCode() != 200) {

@@ -47,7 +47,8 @@ final class SharedServers {
         databaseAddress = databaseDelay.isZero()
                 ? mysql.hostAndPort()
                 : "127.0.0.1:"
-                        + new Router(Integer.parseInt(mysql.hostAndPort().replaceFirst(".*:", "")), databaseDelay).port();
+                        + new Router(Integer.parseInt(mysql.hostAndPort().replaceFirst(".*:", "")), databaseDelay)
+                                .port();
         BenchHttp.serve(providerPort, provider::handle);
     }
 

@@ -5,10 +5,10 @@ import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvRow;
-import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackPlan;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,8 +60,8 @@ final class CancelledEvent implements AutoCloseable {
     /** The file of refunds. Each line carries its payment. */
     String file() {
         return IntStream.range(0, tickets)
-                .mapToObj(number -> "ticket-" + number + "," + PROVIDER + "," + TICKET_PREFIX + number + "," + CAPTURED_MINOR
-                        + "," + price(number) + ",EUR\n")
+                .mapToObj(number -> "ticket-" + number + "," + PROVIDER + "," + TICKET_PREFIX + number + ","
+                        + CAPTURED_MINOR + "," + price(number) + ",EUR\n")
                 .collect(Collectors.joining(
                         "", "operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n", ""));
     }
@@ -153,7 +153,8 @@ final class CancelledEvent implements AutoCloseable {
      * @param paidTwice Stripe's refunds beyond the first of each ticket
      * @param differences tickets whose line is missing, or names another outcome, amount or refund than Stripe has
      */
-    record Comparison(RefundTotal atProvider, RefundTotal inFile, Map<String, Long> outcomes, long paidTwice, long differences) {}
+    record Comparison(
+            RefundTotal atProvider, RefundTotal inFile, Map<String, Long> outcomes, long paidTwice, long differences) {}
 
     Comparison compareWith(Path result) {
         List<CsvRow> lines = ExampleFile.read(result);

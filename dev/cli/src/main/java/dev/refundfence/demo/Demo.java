@@ -166,8 +166,7 @@ final class Demo implements Callable<Integer> {
         return StackPlan.temporary(folder).with("REFUNDS_LEASE", "15s").with("REFUNDS_ADMISSION_TIMEOUT", "5s");
     }
 
-    private boolean runMassDemo(CancelledEvent event, Stack stack, Path folder, PrintStream out)
-            throws IOException {
+    private boolean runMassDemo(CancelledEvent event, Stack stack, Path folder, PrintStream out) throws IOException {
         out.println("the provider is our own fake of Stripe, and the contract's waits are cut to seconds\n");
         try (ApplicationTables records = new ApplicationTables(stack.applicationSchema())) {
             return new MassDemo(stack, event, records, out)
@@ -185,8 +184,8 @@ final class Demo implements Callable<Integer> {
                         .toList();
         List<ShopPayment> payments = ExampleFile.payments(Folders.home().resolve("examples/refunds.csv"));
         if (shop != null) {
-            out.println("the provider is our own fake for " + provider
-                    + ", and the contract's waits are cut to seconds");
+            out.println(
+                    "the provider is our own fake for " + provider + ", and the contract's waits are cut to seconds");
             if (!shop.hasIdempotencyKeys()) {
                 out.println(
                         "only-refunder is on; without it a person would decide each partial refund whose reply is lost");

@@ -1,10 +1,10 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -148,7 +148,12 @@ final class DemoOperators {
 
     /** Restarts the refund's workflow, which is safe in any state. */
     void restartWorkflow(RefundRequest request) {
-        post(proposer, "/refunds/{caller}/{key}/restart-workflow", Map.of("reason", "no progress"), request.caller(), request.operationKey())
+        post(
+                        proposer,
+                        "/refunds/{caller}/{key}/restart-workflow",
+                        Map.of("reason", "no progress"),
+                        request.caller(),
+                        request.operationKey())
                 .toBodilessEntity();
     }
 

@@ -47,7 +47,10 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
-    boolean run(List<RefundRequest> requests, List<ShopPayment> paid, Function<List<ShopPayment>, List<FaultScenario>> plan) {
+    boolean run(
+            List<RefundRequest> requests,
+            List<ShopPayment> paid,
+            Function<List<ShopPayment>, List<FaultScenario>> plan) {
         Set<String> wanted = requests.stream().map(RefundRequest::paymentId).collect(Collectors.toSet());
         List<ShopPayment> payments = paid.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
@@ -115,7 +118,10 @@ record Demonstration(Stack stack, FaultyProvider provider, boolean kill, PrintSt
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         reviewer.proposeBooking(requests.getLast());
-        out.printf(Locale.ROOT, "%n%d more refunds are left waiting for a person at the desk%n", reviewer.openReviewCount());
+        out.printf(
+                Locale.ROOT,
+                "%n%d more refunds are left waiting for a person at the desk%n",
+                reviewer.openReviewCount());
     }
 
     /** Registers the payments with the application, as the shop's checkout would. */

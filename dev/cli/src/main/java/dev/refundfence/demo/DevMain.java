@@ -44,7 +44,8 @@ public final class DevMain {
             line.addSubcommand(name, line.getCommandSpec().removeSubcommand(name));
             if (name.equals("serve")) {
                 // Its --key=value settings look like options.
-                line.addSubcommand(new CommandLine(new LedgerSubcommand()).setUnmatchedOptionsArePositionalParams(true));
+                line.addSubcommand(
+                        new CommandLine(new LedgerSubcommand()).setUnmatchedOptionsArePositionalParams(true));
             }
         }
         IExecutionExceptionHandler others = line.getExecutionExceptionHandler();

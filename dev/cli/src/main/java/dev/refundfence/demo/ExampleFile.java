@@ -19,7 +19,8 @@ final class ExampleFile {
      *
      * @param providerPaymentId at the ledger, the wallet and the debit, as in {@code shopper-1001/order-1001}
      */
-    record ShopPayment(String paymentId, String provider, String providerPaymentId, long capturedMinor, String currency) {
+    record ShopPayment(
+            String paymentId, String provider, String providerPaymentId, long capturedMinor, String currency) {
 
         String account() {
             return providerPaymentId.substring(0, providerPaymentId.indexOf('/'));

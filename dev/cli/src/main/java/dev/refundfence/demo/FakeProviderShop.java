@@ -5,10 +5,10 @@ import static dev.refundfence.fake.FakeProvider.Fault.REPLY_IS_LOST;
 import static dev.refundfence.fake.FakeProvider.Fault.WRONG_AMOUNT;
 
 import dev.refundfence.demo.ExampleFile.ShopPayment;
-import dev.refundfence.services.Stack;
-import dev.refundfence.services.StackPlan;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeProviderWithoutKeys;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
 import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.IOException;
 import java.net.URI;
@@ -144,7 +144,11 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
         for (RefundRequest request : atTheLedger) {
             long earlier = equal.merge(List.of(request.paymentId(), request.amountMinor()), 1L, Long::sum) - 1;
             requests.add(RefundRequest.of(
-                    request.caller(), request.operationKey(), request.paymentId(), request.amountMinor() - earlier, "EUR"));
+                    request.caller(),
+                    request.operationKey(),
+                    request.paymentId(),
+                    request.amountMinor() - earlier,
+                    "EUR"));
         }
         return requests;
     }
@@ -219,7 +223,8 @@ final class FakeProviderShop implements FaultyProvider, AutoCloseable {
         return orders.stream()
                 .collect(Collectors.toMap(
                         ShopPayment::paymentId,
-                        order -> amounts.apply(order.debit()).stream().reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus)));
+                        order -> amounts.apply(order.debit()).stream()
+                                .reduce(RefundTotal.ZERO, RefundTotal::plusRefund, RefundTotal::plus)));
     }
 
     @Override

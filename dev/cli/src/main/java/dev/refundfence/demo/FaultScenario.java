@@ -34,7 +34,8 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     /** The demo's scenarios, far more frequent than at a real provider. Those that occur once each use one of {@code payments}. */
     static List<FaultScenario> all(List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
-                new FaultScenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP),
+                new FaultScenario(
+                        Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP),
                 new FaultScenario(
                         Map.of("do", "delay_after", "ms", TOO_LATE_MILLIS, "every", 37),
                         "answers that came too late",
@@ -58,7 +59,8 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     static List<FaultScenario> withoutKeys() {
         String recognised = "told by the rise of the payment's total";
         return List.of(
-                new FaultScenario(Map.of("do", "cut_reply", "every", 5), "replies cut after the money moved", recognised),
+                new FaultScenario(
+                        Map.of("do", "cut_reply", "every", 5), "replies cut after the money moved", recognised),
                 new FaultScenario(
                         Map.of("do", "delay_after", "ms", TOO_LATE_MILLIS, "every", 17),
                         "answers that came too late",

@@ -2,11 +2,11 @@ package dev.refundfence.demo;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.client.NewPayment;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
@@ -64,7 +64,9 @@ record LateWorker(Stack stack, DemoLedger ledger, ApplicationTables records, Pri
         SchemaAccess schema = stack.applicationSchema();
         try (HikariDataSource pool =
                 Databases.pool(new DatabaseLogin(schema.url(), schema.user(), schema.password()), "late-worker", 1)) {
-            return stallAndWake(new Transactions(pool), new RefundKey(new Caller(stack.caller().caller()), new OperationKey(ID)));
+            return stallAndWake(
+                    new Transactions(pool),
+                    new RefundKey(new Caller(stack.caller().caller()), new OperationKey(ID)));
         }
     }
 

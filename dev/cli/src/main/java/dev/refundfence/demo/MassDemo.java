@@ -100,8 +100,8 @@ final class MassDemo {
         Comparison comparison = finish(result);
         Map<String, Long> actions = records.operatorActions();
         long reviews = records.resolutionsAndCases();
-        out.println(
-                "People, by the audit log: " + formatCounts(actions) + ". Decisions of reviews, and cases: " + reviews + ".");
+        out.println("People, by the audit log: " + formatCounts(actions) + ". Decisions of reviews, and cases: "
+                + reviews + ".");
         return comparison.differences() == 0
                 && comparison.atProvider().count() == event.tickets
                 && hasPauseHeld
@@ -128,7 +128,9 @@ final class MassDemo {
 
     void approve() {
         await("the check", () -> records.batchProgress(batchId, "checked_lines") == event.tickets);
-        post("/batches/" + batchId + "/start", Map.of("digest", Objects.requireNonNull(readBatch().digest())));
+        post(
+                "/batches/" + batchId + "/start",
+                Map.of("digest", Objects.requireNonNull(readBatch().digest())));
         say("a second operator has approved the preview; Stripe loses a fifth of its replies");
     }
 

@@ -41,7 +41,8 @@ final class RefundSubmitter implements AutoCloseable {
         /** The accepted requests, summed by payment. */
         Map<String, RefundTotal> totalsByPayment() {
             Map<String, RefundTotal> asked = new HashMap<>();
-            accepted.forEach(request -> asked.merge(request.paymentId(), RefundTotal.ZERO.plusRefund(request.amountMinor()), RefundTotal::plus));
+            accepted.forEach(request -> asked.merge(
+                    request.paymentId(), RefundTotal.ZERO.plusRefund(request.amountMinor()), RefundTotal::plus));
             return asked;
         }
 
@@ -114,7 +115,8 @@ final class RefundSubmitter implements AutoCloseable {
         for (int tries = 1; ; tries++) {
             // If the restart half way has failed, every request would time out in turn and hide that cause.
             if (atHalf.state() == Future.State.FAILED) {
-                throw new IllegalStateException("the action half way through the requests failed", atHalf.exceptionNow());
+                throw new IllegalStateException(
+                        "the action half way through the requests failed", atHalf.exceptionNow());
             }
             try {
                 Money amount = new Money(request.amountMinor(), request.currency());

@@ -31,7 +31,9 @@ record Report(
 
     /** Counts the payments whose three records differ. */
     long differences() {
-        return payments.keySet().stream().filter(payment -> !recordsAgree(payment)).count();
+        return payments.keySet().stream()
+                .filter(payment -> !recordsAgree(payment))
+                .count();
     }
 
     /** Counts the refunds at the provider beyond those that were requested. */
@@ -39,7 +41,9 @@ record Report(
         return payments.keySet().stream()
                 .mapToLong(payment -> Math.max(
                         0,
-                        totalFor(paid, payment).plus(totalFor(returned, payment)).count()
+                        totalFor(paid, payment)
+                                        .plus(totalFor(returned, payment))
+                                        .count()
                                 - totalFor(requested, payment).count()))
                 .sum();
     }
@@ -107,7 +111,8 @@ record Report(
     }
 
     private boolean recordsAgree(String payment) {
-        return Objects.equals(totalFor(requested, payment), totalFor(paid, payment).plus(totalFor(returned, payment)))
+        return Objects.equals(
+                        totalFor(requested, payment), totalFor(paid, payment).plus(totalFor(returned, payment)))
                 && Objects.equals(totalFor(paid, payment), totalFor(booked, payment));
     }
 

@@ -93,8 +93,8 @@ final class Up implements Callable<Integer> {
     private static void printLoginHints(Progress progress) {
         progress.say("a caller needs REFUND_FENCE_URL, _CALLER, and _SECRET or _BEARER_KEY. This loads them, and the"
                 + " operator's DESK_PASSWORD: . " + LoginFile.callerScript(LocalStack.folder()));
-        progress.say(
-                "all logins are in " + LoginFile.path(LocalStack.folder()) + "; each start of the stack makes new ones");
+        progress.say("all logins are in " + LoginFile.path(LocalStack.folder())
+                + "; each start of the stack makes new ones");
         progress.say(
                 "./refunds test-payment order-1001 makes a payment to refund; docs/tutorial/first-refund.md goes on from there");
         progress.say("log in at the desk as 'operator'; to approve that operator's proposals, as 'second-operator'");

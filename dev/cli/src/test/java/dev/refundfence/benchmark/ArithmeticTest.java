@@ -58,9 +58,11 @@ class ArithmeticTest {
                 event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED).build();
         HistoryEvent.Builder signal = event(EventType.EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED);
 
-        assertThat(ContenderTemporal.billableActions(List.of(start, signal.setEventId(2).build())))
+        assertThat(ContenderTemporal.billableActions(
+                        List.of(start, signal.setEventId(2).build())))
                 .isEqualTo(1);
-        assertThat(ContenderTemporal.billableActions(List.of(start, signal.setEventId(5).build())))
+        assertThat(ContenderTemporal.billableActions(
+                        List.of(start, signal.setEventId(5).build())))
                 .isEqualTo(2);
     }
 

@@ -2,9 +2,9 @@ package dev.refundfence.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.benchmark.MassReport.ProbeKind;
-import dev.refundfence.benchmark.MassReport.Probe;
 import dev.refundfence.benchmark.MassReport.MeasuredPeriod;
+import dev.refundfence.benchmark.MassReport.Probe;
+import dev.refundfence.benchmark.MassReport.ProbeKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
-import dev.refundfence.services.Progress;
-import dev.refundfence.services.Stack;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeProviderWithoutKeys;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -40,9 +40,12 @@ class FakeProviderDemoIT {
         if (from != null) {
             assertThat(FakeProvider.PROVIDERS_WITH_KEYS).as("providers.from").contains(from);
         }
-        long first = from == null ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7 : FakeProvider.PROVIDERS_WITH_KEYS.indexOf(from);
+        long first = from == null
+                ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7
+                : FakeProvider.PROVIDERS_WITH_KEYS.indexOf(from);
         return IntStream.range(0, Integer.getInteger("providers.count", FakeProvider.PROVIDERS_WITH_KEYS.size()))
-                .mapToObj(index -> FakeProvider.PROVIDERS_WITH_KEYS.get(Math.floorMod(first + index, FakeProvider.PROVIDERS_WITH_KEYS.size())));
+                .mapToObj(index -> FakeProvider.PROVIDERS_WITH_KEYS.get(
+                        Math.floorMod(first + index, FakeProvider.PROVIDERS_WITH_KEYS.size())));
     }
 
     @ParameterizedTest
@@ -69,7 +72,8 @@ class FakeProviderDemoIT {
     }
 
     static Stream<String> providersWithoutKeys() {
-        return providers().map(name -> FakeProviderWithoutKeys.PROVIDERS.get(FakeProvider.PROVIDERS_WITH_KEYS.indexOf(name)));
+        return providers()
+                .map(name -> FakeProviderWithoutKeys.PROVIDERS.get(FakeProvider.PROVIDERS_WITH_KEYS.indexOf(name)));
     }
 
     @ParameterizedTest
@@ -109,7 +113,8 @@ class FakeProviderDemoIT {
                     .map(paid -> RefundRequest.of(
                             stack.caller().caller(), "re-" + paid.paymentId(), paid.paymentId(), 3_000, "EUR"))
                     .toList();
-            var lost = new FaultScenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
+            var lost = new FaultScenario(
+                    List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
 
             var said = new ByteArrayOutputStream();
             boolean clean = new Demonstration(stack, shop, false, new PrintStream(said, true, StandardCharsets.UTF_8))

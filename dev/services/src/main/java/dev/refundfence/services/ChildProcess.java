@@ -151,8 +151,8 @@ public final class ChildProcess {
         try {
             while (!Ports.isBusy(port) || !answers.getAsBoolean()) {
                 if (!isAlive() || System.nanoTime() - deadline > 0) {
-                    throw new ServiceMissingException(
-                            command.name() + " does not answer at port " + port + "; " + log() + " says: " + errorSummary());
+                    throw new ServiceMissingException(command.name() + " does not answer at port " + port + "; " + log()
+                            + " says: " + errorSummary());
                 }
                 Processes.pause();
             }

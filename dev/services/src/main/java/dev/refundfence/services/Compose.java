@@ -88,7 +88,8 @@ final class Compose {
 
     /** Reads the secrets in the file, after generating the missing ones. */
     static Map<String, String> secrets(Path file, Path log) {
-        ChildProcess.run(List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN_TIMEOUT);
+        ChildProcess.run(
+                List.of("sh", "" + Folders.home().resolve("deploy/make-secrets"), "" + file), log, DOWN_TIMEOUT);
         Map<String, String> secrets = new HashMap<>();
         Folders.lines(file).stream()
                 .filter(line -> line.matches("STACK_\\w+_(PASSWORD|SECRET|KEY)=.+"))
@@ -101,6 +102,7 @@ final class Compose {
         List<String> command = new ArrayList<>(List.of("docker", "compose", "--project-name", project, "--file"));
         command.add(Folders.home().resolve("docker-compose.yml").toString());
         command.addAll(List.of(arguments));
-        return ChildProcess.start(new ChildProcess.Command("docker compose", command, variables, log), Duration.ofSeconds(20));
+        return ChildProcess.start(
+                new ChildProcess.Command("docker compose", command, variables, log), Duration.ofSeconds(20));
     }
 }

@@ -16,7 +16,8 @@ import org.testcontainers.utility.DockerImageName;
  */
 final class Containers {
     // docker-compose.yml names the same images; ComposeTest checks that.
-    static final String MYSQL_IMAGE = "mysql:8.4.13@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
+    static final String MYSQL_IMAGE =
+            "mysql:8.4.13@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
     static final String TEMPORAL_IMAGE =
             "temporalio/temporal:1.7.0@sha256:9c5b386d86bca59ba08f32ddc4c51287351c8c616b6a8359f03e96a585e137f4";
 
@@ -50,7 +51,8 @@ final class Containers {
         container.setCommand(options.serverOptions().toArray(String[]::new));
         container.setPortBindings(List.of(onLoopback(port, MySQLContainer.MYSQL_PORT)));
         DatabaseAddress address = new DatabaseAddress(port, "root", password);
-        return Optional.of(new DatabaseServer(address, ServerSource.DOCKER, run(container, address::acceptsConnections)));
+        return Optional.of(
+                new DatabaseServer(address, ServerSource.DOCKER, run(container, address::acceptsConnections)));
     }
 
     /**

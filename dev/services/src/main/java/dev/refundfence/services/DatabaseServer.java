@@ -138,7 +138,11 @@ public final class DatabaseServer implements AutoCloseable {
                     "a schema's name has small letters, digits and underscores, 24 at most: " + schema);
         }
         SchemaAccess access = new SchemaAccess(
-                address.url(schema), schema + "_migrate", Randoms.alphanumeric(24), schema + "_app", Randoms.alphanumeric(24));
+                address.url(schema),
+                schema + "_migrate",
+                Randoms.alphanumeric(24),
+                schema + "_app",
+                Randoms.alphanumeric(24));
         run(
                 // A binary collation by default, so that operation keys are case-sensitive in every column.
                 "CREATE DATABASE IF NOT EXISTS " + schema + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",

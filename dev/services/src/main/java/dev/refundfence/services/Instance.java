@@ -93,7 +93,8 @@ public final class Instance {
         // The heap is limited, because all services of a stack share one machine.
         List<String> command = Processes.java(List.of("-Xmx512m"));
         command.addAll(spec.arguments());
-        child = ChildProcess.start(new ChildProcess.Command(spec.name(), command, spec.environment(), spec.log()), STOP_TIMEOUT);
+        child = ChildProcess.start(
+                new ChildProcess.Command(spec.name(), command, spec.environment(), spec.log()), STOP_TIMEOUT);
         launchedAtNanos = System.nanoTime();
         ready = false;
     }
@@ -124,7 +125,8 @@ public final class Instance {
             Processes.pause();
         }
         ready = true;
-        progress.reportStarted(launchedAtNanos, spec.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
+        progress.reportStarted(
+                launchedAtNanos, spec.name() + ": ready at " + url() + " (process " + starting.pid() + ")");
     }
 
     private String lastLines() {

@@ -23,8 +23,7 @@ public final class LoginFile {
 
     static void save(Path folder, StackSettings settings) {
         Properties logins = new Properties();
-        logins.setProperty(
-                "caller." + settings.caller.caller(), settings.caller.secret());
+        logins.setProperty("caller." + settings.caller.caller(), settings.caller.secret());
         Stream.of(settings.operators.first(), settings.operators.second())
                 .forEach(operator -> logins.setProperty("operator." + operator.name(), operator.secret()));
         logins.setProperty("ledger.secret", settings.ledgerSecret);

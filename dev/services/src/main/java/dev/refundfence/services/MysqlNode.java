@@ -46,7 +46,8 @@ public final class MysqlNode implements AutoCloseable {
                     GRANT ALL PRIVILEGES ON *.* TO %1$s WITH GRANT OPTION;
                     DROP USER 'root'@'localhost';
                     """.formatted(USER, node.password));
-            ChildProcess.run(node.command(List.of("--initialize-insecure", "--init-file=" + users)), node.log(), TIMEOUT);
+            ChildProcess.run(
+                    node.command(List.of("--initialize-insecure", "--init-file=" + users)), node.log(), TIMEOUT);
             return node;
         });
     }

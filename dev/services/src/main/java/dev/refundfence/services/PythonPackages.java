@@ -44,7 +44,9 @@ public final class PythonPackages {
             Path file = folder.resolve("requirements.txt");
             Folders.write(file, String.join("\n", packages));
             ChildProcess.run(
-                    List.of(pip, "install", "--quiet", "--no-deps", "--require-hashes", "-r", "" + file), log, INSTALL_TIMEOUT);
+                    List.of(pip, "install", "--quiet", "--no-deps", "--require-hashes", "-r", "" + file),
+                    log,
+                    INSTALL_TIMEOUT);
         }
     }
 }

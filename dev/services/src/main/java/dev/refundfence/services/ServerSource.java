@@ -27,9 +27,7 @@ enum ServerSource {
     static List<ServerSource> parse(String ids) {
         return ids.isBlank()
                 ? List.of(values())
-                : Stream.of(ids.split(",", -1))
-                        .map(id -> byId(id.strip()))
-                        .toList();
+                : Stream.of(ids.split(",", -1)).map(id -> byId(id.strip())).toList();
     }
 
     private static ServerSource byId(String id) {
@@ -47,7 +45,8 @@ enum ServerSource {
      * @param fix what to do if no source works, for the message
      * @param start returns empty if the source is not there, and throws {@link ServiceMissingException} if it is there but fails
      */
-    static <T> T startFirstAvailable(String server, String fix, Progress progress, Function<ServerSource, Optional<T>> start) {
+    static <T> T startFirstAvailable(
+            String server, String fix, Progress progress, Function<ServerSource, Optional<T>> start) {
         List<String> tried = new ArrayList<>();
         for (ServerSource source : allowed()) {
             try {

@@ -113,7 +113,8 @@ public final class Stack implements AutoCloseable {
                     threads);
             DatabaseServer database = DatabaseServer.start(
                     progress,
-                    new DatabaseOptions(plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true, persistent));
+                    new DatabaseOptions(
+                            plan.folder().resolve("database"), plan.port(StackPort.DATABASE), true, persistent));
             started.push(database::close);
             return new Stack(progress, plan, database, temporal.join());
         } catch (CompletionException failed) {
@@ -155,7 +156,9 @@ public final class Stack implements AutoCloseable {
     public synchronized Instance addApplication(Map<String, String> changed) {
         // The first instance is number 1.
         Instance another = new Instance(
-                progress, settings.applicationSpec(applicationVariables).forAnotherInstance("application-" + (additionalApplications.size() + 2), changed));
+                progress,
+                settings.applicationSpec(applicationVariables)
+                        .forAnotherInstance("application-" + (additionalApplications.size() + 2), changed));
         additionalApplications.add(another);
         return another;
     }

@@ -24,9 +24,10 @@ public record StackPlan(
     /** The environment variable from which every JVM reads additional options. */
     static final String JAVA_OPTIONS = "JAVA_TOOL_OPTIONS";
 
-    private static final String SHORT_LIVED_JVM_OPTIONS = Folders.lines(Folders.home().resolve(".mvn/short-lived.options")).stream()
-            .filter(line -> !line.startsWith("#"))
-            .collect(Collectors.joining(" "));
+    private static final String SHORT_LIVED_JVM_OPTIONS =
+            Folders.lines(Folders.home().resolve(".mvn/short-lived.options")).stream()
+                    .filter(line -> !line.startsWith("#"))
+                    .collect(Collectors.joining(" "));
 
     public StackPlan {
         ports = Map.copyOf(ports);
@@ -36,7 +37,10 @@ public record StackPlan(
 
     /** A plan that runs the application's packaged jar. */
     public StackPlan(
-            Path folder, Map<StackPort, Integer> ports, TemporalOptions.Storage temporal, Map<String, String> settings) {
+            Path folder,
+            Map<StackPort, Integer> ports,
+            TemporalOptions.Storage temporal,
+            Map<String, String> settings) {
         this(folder, ports, temporal, settings, List.of());
     }
 
@@ -59,7 +63,10 @@ public record StackPlan(
     /** The plan for a demo or a test: free ports, and workflows in memory. The database flushes as in production. */
     public static StackPlan temporary(Path folder) {
         return new StackPlan(
-                folder, StackPort.free(), TemporalOptions.Storage.MEMORY_WITH_UI, Map.of(JAVA_OPTIONS, SHORT_LIVED_JVM_OPTIONS));
+                folder,
+                StackPort.free(),
+                TemporalOptions.Storage.MEMORY_WITH_UI,
+                Map.of(JAVA_OPTIONS, SHORT_LIVED_JVM_OPTIONS));
     }
 
     /** A copy with one more environment variable for the application. */

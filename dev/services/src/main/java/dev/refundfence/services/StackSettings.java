@@ -81,7 +81,8 @@ final class StackSettings {
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_BASE_URL", "http://127.0.0.1:" + plan.port(StackPort.LEDGER)),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_SECRET", ledgerSecret),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0", webhookSecret),
-                Map.entry("REFUNDS_CALLERS_" + caller.caller().toUpperCase(Locale.ROOT) + "_SECRETS_0", caller.secret()),
+                Map.entry(
+                        "REFUNDS_CALLERS_" + caller.caller().toUpperCase(Locale.ROOT) + "_SECRETS_0", caller.secret()),
                 Map.entry("SERVER_PORT", "" + plan.port(StackPort.APPLICATION)),
                 Map.entry("MANAGEMENT_SERVER_PORT", "" + plan.port(StackPort.APPLICATION_MANAGEMENT)));
     }

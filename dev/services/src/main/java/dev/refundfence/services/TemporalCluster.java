@@ -126,7 +126,8 @@ public final class TemporalCluster implements AutoCloseable {
                 "--allow-no-auth",
                 "start");
         ChildProcess child = ChildProcess.start(
-                new ChildProcess.Command("temporal", command, TemporalProcess.ENVIRONMENT, folder.resolve(node + ".log")),
+                new ChildProcess.Command(
+                        "temporal", command, TemporalProcess.ENVIRONMENT, folder.resolve(node + ".log")),
                 Duration.ofSeconds(15));
         nodes.put(node, child);
         child.awaitReady(port(node), TIMEOUT, new TemporalProbe("127.0.0.1:" + port(node))::tryToRegisterNamespace);

@@ -83,14 +83,13 @@ class ComposeTest {
     void services_get_the_variables_that_a_stack_sets() {
         StackPlan plan = new StackPlan(Path.of("f"), Map.of(), TemporalOptions.Storage.FILE_WITH_UI, Map.of());
         StackSettings settings = new StackSettings(plan, SCHEMA, SCHEMA);
-        Set<String> application = new TreeSet<>(
-                settings.applicationVariables("t").keySet());
+        Set<String> application =
+                new TreeSet<>(settings.applicationVariables("t").keySet());
         application.addAll(StackOperators.generate().variables().keySet());
         application.addAll(StackPlan.persistent(Path.of("f")).settings().keySet());
         application.add("REFUNDS_REVIEW_ALLOW_PLAIN_HTTP");
         assertThat(variables("application")).isEqualTo(application);
-        assertThat(variables("ledger"))
-                .isEqualTo(settings.ledgerVariables().keySet());
+        assertThat(variables("ledger")).isEqualTo(settings.ledgerVariables().keySet());
     }
 
     @Test

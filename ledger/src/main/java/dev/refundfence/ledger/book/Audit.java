@@ -64,7 +64,8 @@ public final class Audit {
 
     /** A balance is the opening balance minus debits plus refunds. */
     private static List<Difference> checkBalances(DSLContext sql) {
-        Field<Long> signed = when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED_AMOUNT.neg()).otherwise(MOVED_AMOUNT);
+        Field<Long> signed =
+                when(WALLET_TX.OP.eq(Op.DEBIT.name()), MOVED_AMOUNT.neg()).otherwise(MOVED_AMOUNT);
         Field<BigDecimal> recomputed =
                 WALLETS.OPENING_MINOR.cast(BigDecimal.class).plus(coalesce(sum(signed), inline(BigDecimal.ZERO)));
         return sql.select(WALLETS.CALLER, WALLETS.ACCOUNT_ID, WALLETS.BALANCE_MINOR, recomputed)
@@ -80,7 +81,8 @@ public final class Audit {
      * Compares a stored total of each debit with the sum over its refunds. {@code refunded_minor} must equal what its
      * refunds moved, and {@code pending_minor} the amounts of its pending refunds.
      */
-    private static List<Difference> checkDebitTotals(DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refunds) {
+    private static List<Difference> checkDebitTotals(
+            DSLContext sql, Field<Long> stored, Field<Long> summed, Condition refunds) {
         Field<BigDecimal> recomputed = coalesce(sum(summed), inline(BigDecimal.ZERO));
         return sql.select(DEBIT.CALLER, DEBIT.TX_ID, stored, recomputed)
                 .from(DEBIT)

@@ -120,7 +120,8 @@ public final class Book {
 
     private Optional<BookingResult> replayOrConflict(EntryRequest request) {
         return findEntry(request.key())
-                .map(entry -> entry.isRepeatedBy(request) ? new BookingResult.Stored(entry.replay()) : keyConflict(request));
+                .map(entry ->
+                        entry.isRepeatedBy(request) ? new BookingResult.Stored(entry.replay()) : keyConflict(request));
     }
 
     private Optional<StoredEntry> findEntry(EntryKey key) {

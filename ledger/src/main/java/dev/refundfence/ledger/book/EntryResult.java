@@ -35,7 +35,8 @@ public record EntryResult(
     }
 
     EntryResult asReplay() {
-        return new EntryResult(op, status, txId, refTx, accountId, amountMinor, currency, balanceMinor, refundedMinor, true);
+        return new EntryResult(
+                op, status, txId, refTx, accountId, amountMinor, currency, balanceMinor, refundedMinor, true);
     }
 
     EntryResult withRefunded(long refundedNow) {

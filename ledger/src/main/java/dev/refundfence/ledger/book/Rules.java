@@ -134,7 +134,8 @@ final class Rules {
     static Optional<Refusal> requireDebit(StoredEntry referenced) {
         return referenced.op() == Op.DEBIT
                 ? Optional.empty()
-                : refuse(Reason.REF_TX_INVALID, describeReference(referenced.key()) + " is not a debit; name the debit");
+                : refuse(
+                        Reason.REF_TX_INVALID, describeReference(referenced.key()) + " is not a debit; name the debit");
     }
 
     /**
@@ -144,7 +145,8 @@ final class Rules {
     static Refusal unknownDebit(EntryKey debit) {
         return new Refusal(
                 Reason.REF_TX_UNKNOWN,
-                describeReference(debit) + " is not a known debit of this caller; send the debit, then repeat this request");
+                describeReference(debit)
+                        + " is not a known debit of this caller; send the debit, then repeat this request");
     }
 
     private static String describeReference(EntryKey debit) {

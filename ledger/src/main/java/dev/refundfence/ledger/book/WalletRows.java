@@ -32,7 +32,10 @@ final class WalletRows {
      * and these transactions never insert a wallet.
      */
     Optional<Wallet> lock(String caller, String accountId) {
-        return sql.selectFrom(WALLETS).where(hasKey(caller, accountId)).forUpdate().fetchOptional(WalletRows::read);
+        return sql.selectFrom(WALLETS)
+                .where(hasKey(caller, accountId))
+                .forUpdate()
+                .fetchOptional(WalletRows::read);
     }
 
     Optional<Wallet> find(String caller, String accountId) {

@@ -5,13 +5,13 @@ import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.Book.BookingResult;
 import dev.refundfence.ledger.book.EntryKey;
-import dev.refundfence.ledger.book.Execution;
 import dev.refundfence.ledger.book.EntryRequest;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
+import dev.refundfence.ledger.book.EntryResult;
+import dev.refundfence.ledger.book.Execution;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Status;
 import io.swagger.v3.oas.annotations.Operation;

@@ -5,9 +5,9 @@ import static dev.refundfence.http.SignedPaths.CALLER;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.EntryKey;
+import dev.refundfence.ledger.book.EntryResult;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,8 @@ class LookUpController {
         EntryKey debit = new EntryKey(caller, tx);
         int size = parseLimit(limit);
         // The extra row shows whether another page follows.
-        List<EntryResult> found = book.refundsOf(debit, validateCursor(cursor), size + 1).orElseThrow(() -> notFound("debit", tx));
+        List<EntryResult> found =
+                book.refundsOf(debit, validateCursor(cursor), size + 1).orElseThrow(() -> notFound("debit", tx));
         if (found.size() <= size) {
             return new Page(found, null);
         }

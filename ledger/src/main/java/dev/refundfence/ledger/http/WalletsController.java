@@ -8,8 +8,8 @@ import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.ledger.book.Wallet;
 import dev.refundfence.ledger.book.Wallets;
-import dev.refundfence.ledger.book.Wallets.OpenResult;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
+import dev.refundfence.ledger.book.Wallets.OpenResult;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -42,7 +42,8 @@ class WalletsController {
             @RequestAttribute(CALLER) String caller, @RequestBody(required = true) OpeningBody body) {
         String account = StrictJson.requireKeyFormat("account_id", body.accountId());
         return switch (wallets.open(new OpenRequest(caller, account, body.currency(), body.balanceMinor()))) {
-            case OpenResult.NewlyOpened made -> Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
+            case OpenResult.NewlyOpened made ->
+                Created.at("/ledger/v1/wallets/" + account).body(made.wallet());
             case OpenResult.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
             case OpenResult.Refused refused -> throw refused.refusal().problem();
         };

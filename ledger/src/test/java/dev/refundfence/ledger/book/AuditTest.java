@@ -85,15 +85,15 @@ class AuditTest {
     void settlement_of_another_wallet_than_its_debit_is_found() throws SQLException {
         shop.open("other", "TWD", 0);
         damage("UPDATE wallet_tx SET account_id = 'other' WHERE tx_id = 'settle-4'");
-        assertFound("ref_tx of an entry: " + shop.caller() + "/settle-4 says pay-4, the entries say no such debit of the"
-                + " same wallet");
+        assertFound("ref_tx of an entry: " + shop.caller()
+                + "/settle-4 says pay-4, the entries say no such debit of the" + " same wallet");
     }
 
     @Test
     void refund_whose_debit_is_gone_is_found() throws SQLException {
         damage("DELETE FROM wallet_tx WHERE tx_id = 'pay-3'");
-        assertFound("ref_tx of an entry: " + shop.caller() + "/refund-3 says pay-3, the entries say no such debit of the"
-                + " same wallet");
+        assertFound("ref_tx of an entry: " + shop.caller()
+                + "/refund-3 says pay-3, the entries say no such debit of the" + " same wallet");
     }
 
     @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
-import dev.refundfence.ledger.book.Wallets.OpenResult;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
+import dev.refundfence.ledger.book.Wallets.OpenResult;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -147,7 +147,8 @@ class BookRulesTest {
         assertThat(refund.refundedMinor()).isZero();
         EntryResult late = shop.book(shop.debit("pay-1", 300));
         assertThat(late)
-                .isEqualTo(new EntryResult(Op.DEBIT, Status.CANCELLED, "pay-1", null, Shop.WALLET, 0, "TWD", 1000, 0, true));
+                .isEqualTo(new EntryResult(
+                        Op.DEBIT, Status.CANCELLED, "pay-1", null, Shop.WALLET, 0, "TWD", 1000, 0, true));
         assertThat(shop.status(new EntryRequest.Debit(shop.key("pay-1"), new Movement("other", 7, "USD"))))
                 .isEqualTo(Status.CANCELLED);
         assertThat(shop.balance()).isEqualTo(1000);
@@ -190,8 +191,10 @@ class BookRulesTest {
         Shop shop = shop(1000);
         Movement nowhere = new Movement("nowhere", 100, "TWD");
         Movement dollars = new Movement(Shop.WALLET, 100, "USD");
-        assertThat(shop.refusal(new EntryRequest.Debit(shop.key("pay-1"), nowhere))).isEqualTo(Reason.ACCOUNT_UNKNOWN);
-        assertThat(shop.refusal(new EntryRequest.Debit(shop.key("pay-1"), dollars))).isEqualTo(Reason.CURRENCY_MISMATCH);
+        assertThat(shop.refusal(new EntryRequest.Debit(shop.key("pay-1"), nowhere)))
+                .isEqualTo(Reason.ACCOUNT_UNKNOWN);
+        assertThat(shop.refusal(new EntryRequest.Debit(shop.key("pay-1"), dollars)))
+                .isEqualTo(Reason.CURRENCY_MISMATCH);
         assertThat(shop.refusal(refund(shop, "pay-1", nowhere))).isEqualTo(Reason.ACCOUNT_UNKNOWN);
         assertThat(shop.refusal(refund(shop, "pay-1", dollars))).isEqualTo(Reason.CURRENCY_MISMATCH);
         assertThat(ledger.book().find(shop.key("pay-1"))).isEmpty();
@@ -229,7 +232,8 @@ class BookRulesTest {
         List<EntryResult> first = batch.stream().map(shop::book).toList();
         long balance = shop.balance();
         assertThat(batch.stream().map(shop::book))
-                .containsExactlyElementsOf(first.stream().map(EntryResult::asReplay).toList());
+                .containsExactlyElementsOf(
+                        first.stream().map(EntryResult::asReplay).toList());
         assertThat(shop.balance()).isEqualTo(balance);
         assertThat(ledger.audit().differences())
                 .noneMatch(found -> found.identity().startsWith(shop.caller() + "/"));
@@ -239,7 +243,8 @@ class BookRulesTest {
     void wallet_is_opened_once_and_a_different_opening_is_refused() {
         Shop shop = shop(1000);
         shop.book(shop.debit("pay-1", 300));
-        assertThat(open(shop, "TWD", 1000)).isEqualTo(new OpenResult.AlreadyExists(new Wallet(Shop.WALLET, "TWD", 700)));
+        assertThat(open(shop, "TWD", 1000))
+                .isEqualTo(new OpenResult.AlreadyExists(new Wallet(Shop.WALLET, "TWD", 700)));
         assertThat(open(shop, "USD", 1000))
                 .hasFieldOrPropertyWithValue("refusal.reason", Refusal.Reason.WALLET_CONFLICT);
         assertThat(open(shop, "TWD", 700))

@@ -64,6 +64,9 @@ class EventWritingTest {
     }
 
     private int due() {
-        return ledger.events().forCaller(shop.caller()).takeDue(10, Duration.ZERO).size();
+        return ledger.events()
+                .forCaller(shop.caller())
+                .takeDue(10, Duration.ZERO)
+                .size();
     }
 }

@@ -196,7 +196,8 @@ class LaterRulesTest {
         Shop shop = shop();
         EntryResult booked = shop.book(shop.refund("refund-1", "pay-1", 100));
         shop.book(shop.refund("refund-2", "pay-1", 500));
-        assertThat(shop.finish("refund-1", ending)).isEqualTo(new ChangeResult.NotApplied(booked.asReplay(), NotAppliedReason.STATUS));
+        assertThat(shop.finish("refund-1", ending))
+                .isEqualTo(new ChangeResult.NotApplied(booked.asReplay(), NotAppliedReason.STATUS));
         assertThat(whyNot(shop.finish("refund-2", ending))).isEqualTo(NotAppliedReason.STATUS);
         assertThat(shop.finish("pay-1", ending)).isInstanceOf(ChangeResult.NoSuchRefund.class);
         assertThat(shop.finish("nothing", ending)).isInstanceOf(ChangeResult.NoSuchRefund.class);

@@ -63,8 +63,8 @@ class SchemaRulesTest {
         Shop shop = shopWithSampleEntries();
         try (Connection session = ledger.session();
                 Statement statement = session.createStatement()) {
-            String sql = "UPDATE wallet_tx SET " + change + " WHERE caller = '" + shop.caller() + "' AND tx_id = '" + txId
-                    + "'";
+            String sql = "UPDATE wallet_tx SET " + change + " WHERE caller = '" + shop.caller() + "' AND tx_id = '"
+                    + txId + "'";
             assertThatThrownBy(() -> statement.execute(sql))
                     .isInstanceOf(SQLException.class)
                     .hasMessageContaining("ck_wallet_tx_" + constraint);

@@ -8,8 +8,8 @@ import dev.refundfence.ledger.book.Book.ChangeResult;
 import dev.refundfence.ledger.book.Book.Ending;
 import dev.refundfence.ledger.book.EntryRequest.Movement;
 import dev.refundfence.ledger.book.Refusal.Reason;
-import dev.refundfence.ledger.book.Wallets.OpenResult;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
+import dev.refundfence.ledger.book.Wallets.OpenResult;
 
 /** One caller of a ledger, with shortcuts for tests. The currency is TWD unless stated. */
 record Shop(TestLedger ledger, String caller) {

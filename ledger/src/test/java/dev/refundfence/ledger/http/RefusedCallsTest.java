@@ -157,7 +157,8 @@ class RefusedCallsTest {
     @ParameterizedTest
     @ValueSource(strings = {"application/x-www-form-urlencoded", "multipart/form-data;boundary=x", "text/plain", "*/*"})
     void other_media_type_is_refused(String type) {
-        Reply reply = LedgerClient.send(caller.signed("POST", DEBITS, "pay-1", GOOD).setHeader("Content-Type", type));
+        Reply reply =
+                LedgerClient.send(caller.signed("POST", DEBITS, "pay-1", GOOD).setHeader("Content-Type", type));
         assertThat(reply.code()).isEqualTo("media_type_unsupported");
     }
 

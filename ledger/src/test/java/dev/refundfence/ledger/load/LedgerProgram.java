@@ -59,7 +59,8 @@ final class LedgerProgram implements Addressed {
                 "LEDGER_DB_URL", schema.url(),
                 "LEDGER_DB_USER", schema.migrationUser(),
                 "LEDGER_DB_PASSWORD", schema.migrationPassword());
-        return ChildProcess.start(new ChildProcess.Command("ledger", command, environment, log(name)), Duration.ofSeconds(30));
+        return ChildProcess.start(
+                new ChildProcess.Command("ledger", command, environment, log(name)), Duration.ofSeconds(30));
     }
 
     private Path log(String name) {

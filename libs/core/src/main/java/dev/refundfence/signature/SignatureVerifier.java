@@ -1,9 +1,9 @@
 package dev.refundfence.signature;
 
 import dev.refundfence.core.Sha256;
+import dev.refundfence.signature.VerificationResult.Reason;
 import dev.refundfence.signature.VerificationResult.Refused;
 import dev.refundfence.signature.VerificationResult.Verified;
-import dev.refundfence.signature.VerificationResult.Reason;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -132,7 +132,9 @@ public final class SignatureVerifier {
             require(
                     text(parameters, SignatureProfile.ALG).equals(SignatureProfile.ALGORITHM),
                     "alg must be \"" + SignatureProfile.ALGORITHM + "\"");
-            require(SignatureProfile.isNonce(text(parameters, SignatureProfile.NONCE)), "nonce must have 16 to 64 characters");
+            require(
+                    SignatureProfile.isNonce(text(parameters, SignatureProfile.NONCE)),
+                    "nonce must have 16 to 64 characters");
             if (!(parameters.get(SignatureProfile.CREATED) instanceof IntegerItem created)) {
                 throw new BrokenRuleException("created must be a whole number of seconds since 1970");
             }

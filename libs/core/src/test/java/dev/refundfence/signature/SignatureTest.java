@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.signature.SignatureVerifier.Headers;
+import dev.refundfence.signature.VerificationResult.Reason;
 import dev.refundfence.signature.VerificationResult.Refused;
 import dev.refundfence.signature.VerificationResult.Verified;
-import dev.refundfence.signature.VerificationResult.Reason;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

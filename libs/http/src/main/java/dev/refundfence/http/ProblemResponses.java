@@ -36,7 +36,8 @@ public abstract class ProblemResponses {
     @ExceptionHandler({NoHandlerFoundException.class, NoResourceFoundException.class})
     ResponseEntity<Problem> unknownPath(HttpServletRequest request) {
         return respond(
-                RequestProblem.NOT_FOUND.toProblem("nothing is served at " + request.getRequestURI()), new HttpHeaders());
+                RequestProblem.NOT_FOUND.toProblem("nothing is served at " + request.getRequestURI()),
+                new HttpHeaders());
     }
 
     @ExceptionHandler
@@ -55,7 +56,8 @@ public abstract class ProblemResponses {
     })
     ResponseEntity<Problem> unreadable() {
         return respond(
-                RequestProblem.REQUEST_INVALID.toProblem("a path variable or a query parameter is missing or malformed"),
+                RequestProblem.REQUEST_INVALID.toProblem(
+                        "a path variable or a query parameter is missing or malformed"),
                 new HttpHeaders());
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * later, only for requests that pass.
  */
 public record RequestAuthenticator(
-            SignatureVerifier verifier, Nonces nonces, CallerRequestLimits limits, Clock clock, BearerKeyResolver keys) {
+        SignatureVerifier verifier, Nonces nonces, CallerRequestLimits limits, Clock clock, BearerKeyResolver keys) {
 
     /** Identifies a caller by a bearer key, which it sends instead of a signature. */
     public interface BearerKeyResolver {

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -92,7 +92,9 @@ public final class Json {
 
     /** The whole number at that path; null if there is none, or it is too large. */
     public @Nullable Long number(String... path) {
-        return nodeAt(path).isIntegralNumber() && nodeAt(path).canConvertToLong() ? nodeAt(path).longValue() : null;
+        return nodeAt(path).isIntegralNumber() && nodeAt(path).canConvertToLong()
+                ? nodeAt(path).longValue()
+                : null;
     }
 
     /** The time at that path, written as in RFC 3339; null if there is none. */
@@ -107,7 +109,9 @@ public final class Json {
 
     /** The elements of the array at that path; null if there is no array. */
     public @Nullable List<Json> items(String... path) {
-        return nodeAt(path).isArray() ? nodeAt(path).valueStream().map(Json::new).toList() : null;
+        return nodeAt(path).isArray()
+                ? nodeAt(path).valueStream().map(Json::new).toList()
+                : null;
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Pending;
@@ -100,7 +100,9 @@ public record ParsedRefund(
                 new ProviderEvent.RefundRef(providerKey, id),
                 this::comparedWith,
                 reply(payload),
-                id == null ? null : new ReportedRefund(id, List.of(providerPaymentId), amount, status, createdNoLaterThan));
+                id == null
+                        ? null
+                        : new ReportedRefund(id, List.of(providerPaymentId), amount, status, createdNoLaterThan));
     }
 
     /** This refund as an entry of its payment's list. It must have an id and an amount. Its time may be null. */

@@ -28,7 +28,12 @@ import org.jspecify.annotations.Nullable;
  * @param account the daily batch, and who else refunds on the merchant's account
  */
 public record ProviderContract(
-        KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, HttpLimits httpLimits, Capabilities capabilities, AccountTerms account) {
+        KeyPromise key,
+        LookupPromise lookup,
+        TimeLimits timeLimits,
+        HttpLimits httpLimits,
+        Capabilities capabilities,
+        AccountTerms account) {
 
     /**
      * A look-up by {@link LookupWay#DIFFERENCE} must be the only way, needs the payment to be read, and forbids a resend.
@@ -50,7 +55,8 @@ public record ProviderContract(
     }
 
     /** For an account without a daily batch, on which others may refund too. */
-    public ProviderContract(KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, HttpLimits wire, Capabilities terms) {
+    public ProviderContract(
+            KeyPromise key, LookupPromise lookup, TimeLimits timeLimits, HttpLimits wire, Capabilities terms) {
         this(key, lookup, timeLimits, wire, terms, AccountTerms.DEFAULT);
     }
 
@@ -326,7 +332,8 @@ public record ProviderContract(
      * @param readsPayment whether the payment must be {@linkplain PaymentRead read} before each send, for example
      *     because the provider's refund request names no currency
      */
-    public record Capabilities(boolean webhookIsProof, boolean partialRefunds, Map<String, Integer> exponents, boolean readsPayment) {
+    public record Capabilities(
+            boolean webhookIsProof, boolean partialRefunds, Map<String, Integer> exponents, boolean readsPayment) {
 
         /** For a provider whose send names the currency. */
         public Capabilities(boolean webhookIsProof, boolean partial, Map<String, Integer> exponents) {

@@ -250,7 +250,8 @@ public interface ProviderGateway {
          * The result of one HTTP request. {@code interpreter} interprets a reply. A request that never left is
          * {@code NotSent}, and one without a reply is {@code Unknown}.
          */
-        public static ProviderResult fromHttp(HttpResult http, Function<HttpResult.Replied, ProviderResult> interpreter) {
+        public static ProviderResult fromHttp(
+                HttpResult http, Function<HttpResult.Replied, ProviderResult> interpreter) {
             return switch (http) {
                 case HttpResult.NeverSent none -> new ProviderResult(new ProviderOutcome.NotSent(none.why()), null);
                 case HttpResult.NoReply missing -> new ProviderResult(new ProviderOutcome.Unknown(missing.why()), null);

@@ -1,10 +1,10 @@
 package dev.refundfence.provider;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;

@@ -1,7 +1,7 @@
 package dev.refundfence.provider;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import java.util.Map;
 
 /**

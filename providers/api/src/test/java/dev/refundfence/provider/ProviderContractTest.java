@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +112,8 @@ class ProviderContractTest {
         assertThat(promise.bestWay(true)).contains(LookupWay.PROVIDER_ID);
         assertThat(promise.bestWay(false)).contains(LookupWay.LIST_BY_PAYMENT);
         assertThat(LookupPromise.by(LookupWay.PROVIDER_ID).bestWay(false)).isEmpty();
-        assertThat(LookupPromise.by(LookupWay.LIST_BY_PAYMENT, LookupWay.PROVIDER_ID).bestWay(true))
+        assertThat(LookupPromise.by(LookupWay.LIST_BY_PAYMENT, LookupWay.PROVIDER_ID)
+                        .bestWay(true))
                 .contains(LookupWay.LIST_BY_PAYMENT);
     }
 

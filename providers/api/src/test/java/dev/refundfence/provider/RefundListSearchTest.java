@@ -2,16 +2,16 @@ package dev.refundfence.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -79,7 +79,8 @@ class RefundListSearchTest {
     void a_part_of_the_list_proves_what_it_shows_and_nothing_else() {
         assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(named("re_1", OURS.value()))))
                 .contains(new Succeeded("re_1"));
-        assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(nameless("re_2", 1500)))).isEmpty();
+        assertThat(RefundListSearch.outcomeIfListed(sendRequest(null), List.of(nameless("re_2", 1500))))
+                .isEmpty();
     }
 
     private static ProviderOutcome whole(@Nullable String idKnown, ListedRefund... refunds) {

@@ -23,8 +23,8 @@ class TestOrLiveTest {
     })
     void account_must_name_the_merchant_and_the_mode_of_its_address(
             URI address, String account, boolean test, boolean valid) {
-        var settings =
-                new ProviderSettings(address, account, ProviderContract.NO_GUARANTEES, List.of(), Map.of("merchant-id", "7"));
+        var settings = new ProviderSettings(
+                address, account, ProviderContract.NO_GUARANTEES, List.of(), Map.of("merchant-id", "7"));
 
         assertThat(settings.isTestMode("sandbox.example")).isEqualTo(test);
         assertThat(settings.validateAccount("merchant-id", "sandbox.example").isEmpty())

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.fake.Webhook;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakePayPal;
-import dev.refundfence.fake.FakeStripe;
-import dev.refundfence.fake.Webhook;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,7 +103,8 @@ class PaymentsWithAPastTest {
         start(name);
         fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
 
-        assertThat(((PaymentRead.Described) read(payment).read()).total().minor()).isEqualTo(PART.minor());
+        assertThat(((PaymentRead.Described) read(payment).read()).total().minor())
+                .isEqualTo(PART.minor());
     }
 
     @ParameterizedTest

@@ -3,12 +3,12 @@ package dev.refundfence.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest.CallerFields;
-import dev.refundfence.provider.ProviderOutcome.Pending;
-import dev.refundfence.provider.ProviderOutcome.Succeeded;
-import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.Webhook;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.SendRequest.CallerFields;
+import dev.refundfence.provider.testkit.TestAccount;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -76,8 +76,8 @@ class RefundLabelsTest {
 
             assertThat(account.gateway().send(send).outcome()).isInstanceOfAny(Succeeded.class, Pending.class);
             Webhook webhook = provider.signed(provider.events().getLast());
-            ProviderEvent event = ((WebhookMessage.Authentic)
-                            account.readWebhook(webhook.headers(), webhook.body()).getFirst())
+            ProviderEvent event = ((WebhookMessage.Authentic) account.readWebhook(webhook.headers(), webhook.body())
+                            .getFirst())
                     .event();
             assertThat(event.refundRef().providerKey())
                     .isEqualTo(send.providerKey().value());

@@ -38,7 +38,8 @@ public final class FakeMollie extends FakeProvider {
 
     @Override
     public Webhook signed(String event) {
-        String signature = Webhook.hexHmac(violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, event);
+        String signature =
+                Webhook.hexHmac(violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, event);
         return new Webhook(Map.of("x-mollie-signature", "sha256=" + signature), event);
     }
 
@@ -59,7 +60,8 @@ public final class FakeMollie extends FakeProvider {
 
     @Override
     boolean isAuthenticated(Request request) {
-        return request.header("authorization").equals("Bearer " + API_KEY) && !violates(ContractViolation.REFUSES_CREDENTIALS);
+        return request.header("authorization").equals("Bearer " + API_KEY)
+                && !violates(ContractViolation.REFUSES_CREDENTIALS);
     }
 
     @Override

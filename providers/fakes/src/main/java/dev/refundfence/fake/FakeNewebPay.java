@@ -100,7 +100,9 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
         if (!isCaptured(send.payment())) {
             return refused("TRA10035");
         }
-        return send.amount() > 0 && send.amount() <= refundable(send.payment()) ? createRefund(send) : refused("TRA10036");
+        return send.amount() > 0 && send.amount() <= refundable(send.payment())
+                ? createRefund(send)
+                : refused("TRA10036");
     }
 
     @Override
@@ -134,16 +136,18 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
     }
 
     private Reply queryReply(Payment payment) {
-        List<Refund> moved =
-                visibleRefunds(payment.id()).stream().filter(this::isPaidOrPending).toList();
+        List<Refund> moved = visibleRefunds(payment.id()).stream()
+                .filter(this::isPaidOrPending)
+                .toList();
         boolean pending = moved.stream().anyMatch(refund -> refund.status().equals(PENDING));
         long left =
                 payment.captured() - moved.stream().mapToLong(Refund::amount).sum();
         long dollars = payment.captured() / CENTS;
         boolean captured = isCaptured(payment.id());
         String[] numbers = payment.id().split("/", -1);
-        String checkCode = Crypto.sha256UpperCaseHex("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
-                .formatted(HASH_IV, dollars, MERCHANT, numbers[0], numbers[1], HASH_KEY));
+        String checkCode =
+                Crypto.sha256UpperCaseHex("HashIV=%s&Amt=%s&MerchantID=%s&MerchantOrderNo=%s&TradeNo=%s&HashKey=%s"
+                        .formatted(HASH_IV, dollars, MERCHANT, numbers[0], numbers[1], HASH_KEY));
         int settled = moved.isEmpty() ? 0 : 3;
         String more = """
             ,"TradeStatus":"%s","PaymentType":"CREDIT","CheckCode":"%s","CloseAmt":%s,"CloseStatus":"%s",\
@@ -178,12 +182,13 @@ public final class FakeNewebPay extends FakeProviderWithoutKeys {
     /** The decrypted fields of the request; empty unless it was encrypted with this merchant's key and IV. */
     private static Map<String, String> decrypted(Request request) {
         try {
-            byte[] sent = HexFormat.of().parseHex(Request.parseForm(request.body()).getOrDefault("PostData_", ""));
+            byte[] sent =
+                    HexFormat.of().parseHex(Request.parseForm(request.body()).getOrDefault("PostData_", ""));
             byte[] plain = Crypto.aesCbc(Cipher.DECRYPT_MODE, HASH_KEY, HASH_IV, sent);
             Map<String, String> fields = Request.parseForm(new String(plain, StandardCharsets.UTF_8));
             // A wrong IV garbles only the first block, in which our requests have this field.
             return "JSON".equals(fields.get("RespondType")) ? fields : Map.of();
-        } catch ( IllegalArgumentException garbled) {
+        } catch (IllegalArgumentException garbled) {
             return Map.of();
         }
     }

@@ -281,7 +281,8 @@ public final class FakePayPal extends FakeProvider {
 
     private Reply token(Request request) {
         String login = Base64.getEncoder().encodeToString((CLIENT + ":" + SECRET).getBytes(StandardCharsets.UTF_8));
-        if (!request.header("authorization").equals("Basic " + login) || violates(ContractViolation.REFUSES_CREDENTIALS)) {
+        if (!request.header("authorization").equals("Basic " + login)
+                || violates(ContractViolation.REFUSES_CREDENTIALS)) {
             return new Reply(401, "{\"error\":\"invalid_client\"}");
         }
         String token = UUID.randomUUID().toString();
@@ -306,8 +307,10 @@ public final class FakePayPal extends FakeProvider {
         List<String> ids = new ArrayList<>(furtherCaptures.getOrDefault(payment.id(), List.of()));
         ids.addFirst(payment.id());
         String captures = ids.stream().map(id -> capture(payment(id), false)).collect(Collectors.joining(","));
-        String listed =
-                ids.stream().flatMap(id -> listRefunds(id).stream()).map(this::json).collect(Collectors.joining(","));
+        String listed = ids.stream()
+                .flatMap(id -> listRefunds(id).stream())
+                .map(this::json)
+                .collect(Collectors.joining(","));
         return "{\"id\":\"O%s\",\"status\":\"COMPLETED\",\"purchase_units\":[{\"payments\":{\"captures\":[%s]%s}}]}"
                 .formatted(payment.id(), captures, listed.isEmpty() ? "" : ",\"refunds\":[" + listed + "]");
     }
@@ -370,7 +373,8 @@ public final class FakePayPal extends FakeProvider {
 
     private static String amount(long minor, Payment payment) {
         String currency = payment.currency();
-        BigDecimal major = BigDecimal.valueOf(minor, decimals(currency)).setScale(wireDecimals(currency), RoundingMode.UP);
+        BigDecimal major =
+                BigDecimal.valueOf(minor, decimals(currency)).setScale(wireDecimals(currency), RoundingMode.UP);
         return "{\"currency_code\":\"%s\",\"value\":\"%s\"}".formatted(currency, major.toPlainString());
     }
 

@@ -122,8 +122,8 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
             case "tappay" -> new FakeTapPay();
             case "newebpay" -> new FakeNewebPay();
             default ->
-                throw new IllegalArgumentException("there is no fake for " + name + "; there are " + PROVIDERS_WITH_KEYS + " and "
-                        + FakeProviderWithoutKeys.PROVIDERS);
+                throw new IllegalArgumentException("there is no fake for " + name + "; there are " + PROVIDERS_WITH_KEYS
+                        + " and " + FakeProviderWithoutKeys.PROVIDERS);
         };
     }
 
@@ -288,13 +288,17 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     final Reply createRefund(Send send, String status) {
         long amount = send.amount() * (violates(ContractViolation.REFUNDS_A_HUNDREDFOLD) ? 100 : 1);
-        return successReply(
-                addRefund(send.payment(), amount, violates(ContractViolation.DROPS_REFERENCES) ? Map.of() : send.references(), status));
+        return successReply(addRefund(
+                send.payment(),
+                amount,
+                violates(ContractViolation.DROPS_REFERENCES) ? Map.of() : send.references(),
+                status));
     }
 
     /** The payment's refunds as a list shows them, newest first. */
     final List<Refund> listRefunds(String payment) {
-        boolean hides = hiddenListings.merge(payment, -1, Integer::sum) >= 0 || violates(ContractViolation.LISTS_NOTHING);
+        boolean hides =
+                hiddenListings.merge(payment, -1, Integer::sum) >= 0 || violates(ContractViolation.LISTS_NOTHING);
         return hides ? List.of() : refundsOf(payment).reversed();
     }
 
@@ -395,7 +399,8 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return switch (fault) {
             case REPLY_IS_LOST -> Reply.NONE;
             case BAD_GATEWAY -> new Reply(502, "<html>Bad Gateway</html>");
-            case WRONG_AMOUNT -> successReply(refundsOf(send.payment()).getLast().plus(1));
+            case WRONG_AMOUNT ->
+                successReply(refundsOf(send.payment()).getLast().plus(1));
             case null, default -> reply;
         };
     }

@@ -54,8 +54,8 @@ public final class FakeStripe extends FakeProvider {
     @Override
     public Webhook signed(String event) {
         long now = Instant.now().getEpochSecond();
-        String signature =
-                Webhook.hexHmac(violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
+        String signature = Webhook.hexHmac(
+                violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
         return new Webhook(Map.of("stripe-signature", "t=" + now + ",v1=" + signature), event);
     }
 
@@ -159,7 +159,8 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     boolean isAuthenticated(Request request) {
-        return request.header("authorization").startsWith("Bearer sk_test_") && !violates(ContractViolation.REFUSES_CREDENTIALS);
+        return request.header("authorization").startsWith("Bearer sk_test_")
+                && !violates(ContractViolation.REFUSES_CREDENTIALS);
     }
 
     @Override

@@ -95,7 +95,8 @@ public abstract class ProviderRecords {
      * @param withWebhook whether its event is created and sent now; an event about a later change is sent in any case
      * @return the provider's id of the refund
      */
-    public synchronized String refundByOtherSystem(String payment, long amount, Instant createdAt, boolean withWebhook) {
+    public synchronized String refundByOtherSystem(
+            String payment, long amount, Instant createdAt, boolean withWebhook) {
         InstantSource present = clock;
         // The event must carry the refund's date too.
         clock = InstantSource.fixed(createdAt.minus(clockOffset));
@@ -149,7 +150,10 @@ public abstract class ProviderRecords {
 
     /** The amounts of this payment's refunds that are paid or on their way. */
     public synchronized List<Long> moved(String payment) {
-        return refundsOf(payment).stream().filter(this::isPaidOrPending).map(Refund::amount).toList();
+        return refundsOf(payment).stream()
+                .filter(this::isPaidOrPending)
+                .map(Refund::amount)
+                .toList();
     }
 
     /** The amounts of this payment's refunds that have failed or come back. */

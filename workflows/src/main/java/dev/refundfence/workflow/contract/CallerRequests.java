@@ -8,9 +8,9 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Registration;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
@@ -73,7 +73,8 @@ final class CallerRequests {
         return new ValidPaymentRequest(
                 caller,
                 payment.paymentId(),
-                new ValidPaymentRequest.ProviderRef(payment.provider(), payment.providerAccount(), payment.providerPaymentId()),
+                new ValidPaymentRequest.ProviderRef(
+                        payment.provider(), payment.providerAccount(), payment.providerPaymentId()),
                 payment.captured(),
                 payment.earlierRefunds());
     }

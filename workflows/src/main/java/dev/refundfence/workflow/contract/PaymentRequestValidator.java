@@ -1,11 +1,11 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +70,8 @@ public final class PaymentRequestValidator {
         return new ValidPaymentRequest(
                 new Caller(request.caller()),
                 request.paymentId(),
-                new ValidPaymentRequest.ProviderRef(request.provider(), request.providerAccount(), request.providerPaymentId()),
+                new ValidPaymentRequest.ProviderRef(
+                        request.provider(), request.providerAccount(), request.providerPaymentId()),
                 request.capturedMinor() == null || request.currency() == null
                         ? null
                         : new Money(request.capturedMinor(), request.currency()),
@@ -84,7 +85,8 @@ public final class PaymentRequestValidator {
         if (isMissing(request.paymentId()) || !OperationKey.isValid(request.paymentId())) {
             return bodyInvalid("payment_id must be " + OperationKey.RULE);
         }
-        if (isMissing(request.provider()) || !PROVIDER.matcher(request.provider()).matches()) {
+        if (isMissing(request.provider())
+                || !PROVIDER.matcher(request.provider()).matches()) {
             return bodyInvalid("provider must be the name of a configured provider, 1 to 32 characters of a-z 0-9 -");
         }
         String account = request.providerAccount();
@@ -102,7 +104,8 @@ public final class PaymentRequestValidator {
         if (request.capturedMinor() == null || request.currency() == null) {
             return request.capturedMinor() == null && request.currency() == null
                     ? null
-                    : bodyInvalid("captured_minor and currency must be given together, or both be left to the provider");
+                    : bodyInvalid(
+                            "captured_minor and currency must be given together, or both be left to the provider");
         }
         if (!Money.isCurrency(request.currency())) {
             return new Refused(
@@ -111,7 +114,8 @@ public final class PaymentRequestValidator {
         if (request.capturedMinor() <= 0 || request.capturedMinor() > Money.MAX_MINOR) {
             return new Refused(
                     RefusalCode.AMOUNT_INVALID,
-                    "captured_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is " + request.capturedMinor());
+                    "captured_minor must be 1 to " + Money.MAX_MINOR + " minor units; it is "
+                            + request.capturedMinor());
         }
         return null;
     }
@@ -124,7 +128,8 @@ public final class PaymentRequestValidator {
         Set<String> keys = new HashSet<>();
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < refunds.size(); i++) {
-            String error = isMissing(refunds.get(i)) ? " must be an object" : checkEarlierRefund(refunds.get(i), keys, ids);
+            String error =
+                    isMissing(refunds.get(i)) ? " must be an object" : checkEarlierRefund(refunds.get(i), keys, ids);
             if (error != null) {
                 return bodyInvalid("earlier_refunds[" + i + "]" + error);
             }

@@ -1,14 +1,14 @@
 package dev.refundfence.workflow.contract;
 
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.ValidRefundRequest.Extras;
-import dev.refundfence.refund.RefusalCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,8 @@ public final class RefundRequestValidator {
 
     /** The key of a request made by {@link RefundRequest#keyOnly}; null for a full request, and for a malformed key. */
     public static @Nullable RefundKey keyIfKeyOnly(RefundRequest request) {
-        boolean onlyNames = request.signed(null).equals(RefundRequest.keyOnly(request.caller(), request.operationKey()));
+        boolean onlyNames =
+                request.signed(null).equals(RefundRequest.keyOnly(request.caller(), request.operationKey()));
         return onlyNames && checkKey(request) == null ? key(request) : null;
     }
 
@@ -96,7 +97,8 @@ public final class RefundRequestValidator {
                 key(request),
                 request.paymentId(),
                 new Money(request.amountMinor(), request.currency()),
-                new Extras(request.reason(), request.metadata() == null ? Map.of() : request.metadata(), request.bulk()),
+                new Extras(
+                        request.reason(), request.metadata() == null ? Map.of() : request.metadata(), request.bulk()),
                 payment);
     }
 

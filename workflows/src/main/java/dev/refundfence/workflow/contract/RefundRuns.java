@@ -98,7 +98,8 @@ final class RefundRuns {
                 .setWorkflowId(WorkflowIds.newForPayment(request))
                 .setStaticSummary("PAYMENT "
                         + Objects.toString(
-                                request.captured(), "at " + request.providerRef().provider()) + " as " + request.paymentId())
+                                request.captured(),
+                                "at " + request.providerRef().provider()) + " as " + request.paymentId())
                 .build();
         return runOnce(client.newWorkflowStub(PaymentWorkflow.class, options), paymentRequest, RegisterResult.class);
     }

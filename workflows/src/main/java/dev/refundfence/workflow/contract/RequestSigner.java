@@ -1,11 +1,11 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.signature.SigningSecret;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -74,7 +74,8 @@ public final class TemporalRefundClient implements RefundClient {
     @Override
     public Optional<Refund> status(String key) {
         StatusRequest question = requests.statusRequest(key, UUID.randomUUID().toString(), 0);
-        return requests.parseStatus(runs.status(question, requests.key(key)), answer -> requests.decrypt(answer, question));
+        return requests.parseStatus(
+                runs.status(question, requests.key(key)), answer -> requests.decrypt(answer, question));
     }
 
     /** Waits for the end of the refund's run, and starts one if it has none. */

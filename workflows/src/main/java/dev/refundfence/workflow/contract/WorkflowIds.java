@@ -1,8 +1,8 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.math.BigInteger;
 import java.util.UUID;

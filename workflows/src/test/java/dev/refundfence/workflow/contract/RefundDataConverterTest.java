@@ -3,11 +3,11 @@ package dev.refundfence.workflow.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.CallReport;

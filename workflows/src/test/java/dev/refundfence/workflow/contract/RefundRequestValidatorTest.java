@@ -2,8 +2,8 @@ package dev.refundfence.workflow.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ValidRefundRequest.Extras;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest.Extras;
 import dev.refundfence.workflow.contract.RefundRequestValidator.Parsed;
 import dev.refundfence.workflow.contract.RefundRequestValidator.Refused;
 import java.util.HashMap;
@@ -25,7 +25,10 @@ class RefundRequestValidatorTest {
                 fault("caller", RefusalCode.IDEMPOTENCY_KEY_INVALID, RefundRequest.of(null, "o", "p", 1, "EUR")),
                 fault("caller", RefusalCode.IDEMPOTENCY_KEY_INVALID, RefundRequest.of("Shop", "o", "p", 1, "EUR")),
                 fault("operation_key", RefusalCode.IDEMPOTENCY_KEY_INVALID, RefundRequest.of("s", null, "p", 1, "EUR")),
-                fault("operation_key", RefusalCode.IDEMPOTENCY_KEY_INVALID, RefundRequest.of("s", "a/b", "p", 1, "EUR")),
+                fault(
+                        "operation_key",
+                        RefusalCode.IDEMPOTENCY_KEY_INVALID,
+                        RefundRequest.of("s", "a/b", "p", 1, "EUR")),
                 fault("operation_key", RefusalCode.IDEMPOTENCY_KEY_INVALID, RefundRequest.of("s", "", "p", 1, "EUR")),
                 fault("payment_id", RefusalCode.BODY_INVALID, RefundRequest.of("s", "o", null, 1, "EUR")),
                 fault("payment_id", RefusalCode.BODY_INVALID, RefundRequest.of("s", "o", "x y", 1, "EUR")),
@@ -62,8 +65,10 @@ class RefundRequestValidatorTest {
     @Test
     void an_amount_can_be_said_whatever_stands_in_the_order() {
         assertThat(RefundRequestValidator.describeAmount(GOOD)).isEqualTo("12.50 EUR");
-        assertThat(RefundRequestValidator.describeAmount(RefundRequest.of("s", "o", "p", 5, "???"))).isEqualTo("5 minor units of ???");
-        assertThat(RefundRequestValidator.describeAmount(RefundRequest.of("s", "o", "p", 5, null))).isEqualTo("5 minor units of null");
+        assertThat(RefundRequestValidator.describeAmount(RefundRequest.of("s", "o", "p", 5, "???")))
+                .isEqualTo("5 minor units of ???");
+        assertThat(RefundRequestValidator.describeAmount(RefundRequest.of("s", "o", "p", 5, null)))
+                .isEqualTo("5 minor units of null");
     }
 
     @Test
@@ -74,8 +79,10 @@ class RefundRequestValidatorTest {
         assertThat(RefundRequestValidator.parse(stored)).isInstanceOf(Refused.class);
 
         assertThat(RefundRequestValidator.keyIfKeyOnly(GOOD)).isNull();
-        assertThat(RefundRequestValidator.keyIfKeyOnly(RefundRequest.keyOnly("shop", "no key"))).isNull();
-        assertThat(RefundRequestValidator.keyIfKeyOnly(RefundRequest.keyOnly(null, null))).isNull();
+        assertThat(RefundRequestValidator.keyIfKeyOnly(RefundRequest.keyOnly("shop", "no key")))
+                .isNull();
+        assertThat(RefundRequestValidator.keyIfKeyOnly(RefundRequest.keyOnly(null, null)))
+                .isNull();
     }
 
     private static Arguments fault(String field, RefusalCode code, RefundRequest request) {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.common.converter.DefaultDataConverter;
@@ -43,7 +43,8 @@ class RequestSignerTest {
         assertThat(requests.isGenuine(summary, question)).isTrue();
         assertThat(requests.isGenuine(summary.replace("ready", "failed"), question))
                 .isFalse();
-        assertThat(requests.isGenuine(summary, requests.statusRequest("key", "two", 0))).isFalse();
+        assertThat(requests.isGenuine(summary, requests.statusRequest("key", "two", 0)))
+                .isFalse();
     }
 
     /** The expected values were made with Python's hmac and json, as docs/reference/signed-requests.md describes. */
@@ -51,10 +52,12 @@ class RequestSignerTest {
     void signatures_are_as_documented() {
         assertThat(SIGNER.signRefund(RefundRequest.of("shop", "r-1", "p-1", 1500, "EUR")))
                 .isEqualTo("e3ac5c85165b0b95b5a70f78dcd4da8ba093907e1ba99746da105eeabb4d6166");
-        assertThat(SIGNER.signRefund(REFUND)).isEqualTo("a2b505723fa1d5dddf090067076a4987dc9c17f8b8e50dbf793e6a2f53708c70");
+        assertThat(SIGNER.signRefund(REFUND))
+                .isEqualTo("a2b505723fa1d5dddf090067076a4987dc9c17f8b8e50dbf793e6a2f53708c70");
         assertThat(SIGNER.signPayment(PAYMENT))
                 .isEqualTo("d6ee0eafc968722ff2a2d9f24a189e4516d0b322bd7f2f83541c9ad3211f8a3a");
-        assertThat(SIGNER.signStatus(STATUS)).isEqualTo("463391426e40f50701e3e7037de64802b28438b32959eca728616fe3aeaaef94");
+        assertThat(SIGNER.signStatus(STATUS))
+                .isEqualTo("463391426e40f50701e3e7037de64802b28438b32959eca728616fe3aeaaef94");
         assertThat(SIGNER.signCancel(new RefundKey(new Caller("shop"), new OperationKey("r-1"))))
                 .isEqualTo("803091f14b9b2fa7459e39e3657455a9273b71ff235648edb78a95037107e7c7");
     }
@@ -179,7 +182,8 @@ class RequestSignerTest {
     @Test
     void text_is_read_only_with_its_secret_on_its_own_request_and_undamaged() {
         RequestSigner own = new RequestSigner("a".repeat(32));
-        RefundRequest request = new RefundRequest("shop", "r-1", "pay-1", 100, "EUR", "for Miller", Map.of("name", "Miller"));
+        RefundRequest request =
+                new RefundRequest("shop", "r-1", "pay-1", 100, "EUR", "for Miller", Map.of("name", "Miller"));
         RefundRequest sent = own.signAndEncrypt(request);
 
         assertThat(sent.toString()).doesNotContain("Miller");

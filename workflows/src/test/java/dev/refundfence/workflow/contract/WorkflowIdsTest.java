@@ -2,9 +2,9 @@ package dev.refundfence.workflow.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

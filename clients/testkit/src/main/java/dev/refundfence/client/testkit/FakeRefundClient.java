@@ -138,7 +138,8 @@ public final class FakeRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund request) {
-        return call(() -> request.payment() == null ? acceptOnce(request) : registerAndAccept(request.payment(), request));
+        return call(
+                () -> request.payment() == null ? acceptOnce(request) : registerAndAccept(request.payment(), request));
     }
 
     @Override
@@ -180,7 +181,9 @@ public final class FakeRefundClient implements RefundClient {
 
     private Registration store(String id, NewPayment payment) {
         Payment stored = payments.get(id);
-        if (stored == null ? registeredIdOf(payment) != null : !stored.registered().isSameAtProviderAs(payment)) {
+        if (stored == null
+                ? registeredIdOf(payment) != null
+                : !stored.registered().isSameAtProviderAs(payment)) {
             return new Registration.Refused(
                     "payment_conflict", "payment_id names another payment, or this payment has another id");
         }
@@ -241,19 +244,21 @@ public final class FakeRefundClient implements RefundClient {
      */
     private Acceptance registerAndAccept(NewPayment payment, NewRefund request) {
         String registeredId = registeredIdOf(payment);
-        String id = registeredId != null && List.of(registeredId, payment.paymentId()).contains(payment.providerPaymentId())
+        String id = registeredId != null
+                        && List.of(registeredId, payment.paymentId()).contains(payment.providerPaymentId())
                 ? registeredId
                 : payment.paymentId();
         if (store(id, payment) instanceof Registration.Refused refused && !isStored(request, id)) {
             return Acceptance.ofRefusal(refused.code(), "payment: " + refused.message());
         }
-        return acceptOnce(
-                new NewRefund(request.key(), id, request.amount(), request.reason(), request.metadata(), request.bulk(), null));
+        return acceptOnce(new NewRefund(
+                request.key(), id, request.amount(), request.reason(), request.metadata(), request.bulk(), null));
     }
 
     private boolean isStored(NewRefund request, String paymentId) {
         Refund stored = refunds.get(request.key());
-        return stored != null && stored.request().hasSamePaymentAndAmount(new NewRefund(request.key(), paymentId, request.amount()));
+        return stored != null
+                && stored.request().hasSamePaymentAndAmount(new NewRefund(request.key(), paymentId, request.amount()));
     }
 
     private Acceptance acceptOnce(NewRefund request) {

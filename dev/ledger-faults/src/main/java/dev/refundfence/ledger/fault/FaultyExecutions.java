@@ -2,8 +2,8 @@ package dev.refundfence.ledger.fault;
 
 import dev.refundfence.ledger.book.Book;
 import dev.refundfence.ledger.book.EntryKey;
-import dev.refundfence.ledger.book.Execution;
 import dev.refundfence.ledger.book.EntryRequest;
+import dev.refundfence.ledger.book.Execution;
 import dev.refundfence.ledger.fault.Fault.Target;
 import dev.refundfence.ledger.fault.FaultKind.Moment;
 import java.util.List;

@@ -34,7 +34,8 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
     private final ExpiringKeys expiringKeys;
     private final DelayedChanges delayedChanges;
 
-    FaultyReplies(FaultPlan plan, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys, DelayedChanges delayedChanges) {
+    FaultyReplies(
+            FaultPlan plan, FaultyWebhookSender webhooks, ExpiringKeys expiringKeys, DelayedChanges delayedChanges) {
         this.plan = plan;
         this.webhooks = webhooks;
         this.expiringKeys = expiringKeys;
@@ -81,11 +82,12 @@ class FaultyReplies implements ResponseBodyAdvice<Object> {
                 .filter(pending -> answer.status() == Status.PENDING)
                 // Without a duration it stays pending until POST /ledger/_faults/status-changes ends it.
                 .filter(pending -> pending.spec.ms() != null);
-        ends.ifPresent(pending ->
-                delayedChanges.schedule(pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
+        ends.ifPresent(pending -> delayedChanges.schedule(
+                pending.ms(), refund.refund(), book -> book.finish(refund.refund(), pending.end())));
         plan.toInject(Moment.EXECUTED, target).forEach(fault -> {
             switch (fault.kind) {
-                case RETURN -> delayedChanges.schedule(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
+                case RETURN ->
+                    delayedChanges.schedule(fault.ms(), refund.refund(), book -> book.returnRefund(refund.refund()));
                 case FORGET_KEY -> expiringKeys.expireAfter(refund.refund(), fault.spec.ms());
                 default -> throw new IllegalStateException("not a fault of an executed refund: " + fault.kind);
             }

@@ -23,7 +23,8 @@ class MovedMoney {
 
     private static final String RETURN = "RETURN";
     private static final Condition RETURNED = WALLET_TX.STATUS.eq(Status.RETURNED.name());
-    private static final Condition WAS_BOOKED = WALLET_TX.STATUS.eq(Status.OK.name()).or(RETURNED);
+    private static final Condition WAS_BOOKED =
+            WALLET_TX.STATUS.eq(Status.OK.name()).or(RETURNED);
     private static final Field<Long> AMOUNT = DSL.when(
                     WALLET_TX.OP.eq(Op.DEBIT.name()).or(RETURNED), WALLET_TX.AMOUNT_MINOR)
             .otherwise(WALLET_TX.REFUNDED_MINOR);
@@ -45,7 +46,8 @@ class MovedMoney {
     /** The totals of the entries that have or had this key, over all callers. */
     List<Total> totals(String key) {
         Condition hasKey = ExpiringKeys.hasOrHadKey(key);
-        Condition booked = WAS_BOOKED.and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()))
+        Condition booked = WAS_BOOKED
+                .and(WALLET_TX.OP.in(Op.DEBIT.name(), Op.REFUND.name()))
                 .and(AMOUNT.gt(0L))
                 .and(hasKey);
         var movements = DSL.select(WALLET_TX.CURRENCY, WALLET_TX.OP, AMOUNT.as("amount"))

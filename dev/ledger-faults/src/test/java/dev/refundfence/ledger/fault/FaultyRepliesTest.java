@@ -141,7 +141,8 @@ class FaultyRepliesTest {
         client.plan("{'do':'hide','for_key':'refund-1'}");
         client.refund("refund-1");
         String path = "/ledger/v1/transactions/refund-1";
-        assertThat(LedgerClient.send(client.caller().signed("HEAD", path, null, "")).status())
+        assertThat(LedgerClient.send(client.caller().signed("HEAD", path, null, ""))
+                        .status())
                 .isEqualTo(404);
     }
 

@@ -78,7 +78,9 @@ public abstract class Report {
     protected final void countSkipped(String type) {
         String name = ReportCells.quoted(type);
         skippedByType.merge(
-                skippedByType.size() < MAX_SKIPPED_TYPES || skippedByType.containsKey(name) ? name : "others", 1L, Long::sum);
+                skippedByType.size() < MAX_SKIPPED_TYPES || skippedByType.containsKey(name) ? name : "others",
+                1L,
+                Long::sum);
     }
 
     /** Whether the name of a row's type contains "refund", "dispute" or "chargeback". */

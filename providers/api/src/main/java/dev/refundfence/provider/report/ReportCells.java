@@ -1,7 +1,7 @@
 package dev.refundfence.provider.report;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvRow;
 import java.math.BigDecimal;
 import java.time.DateTimeException;

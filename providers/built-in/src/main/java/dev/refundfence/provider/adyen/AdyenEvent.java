@@ -4,6 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -11,7 +12,6 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Ignored;
@@ -45,7 +45,8 @@ record AdyenEvent(Json item) {
             case "CANCELLATION", "TECHNICAL_CANCEL", "EXPIRE" ->
                 success.equals("false") ? new Ignored() : uncollected(code, AdyenAmounts.fromWire(item), true);
             // No amount is passed on, because a failure counts even if it is of one capture among several.
-            case "CAPTURE_FAILED" -> success.equals("false") ? new Ignored() : uncollected(failedCaptureEventType(), null, true);
+            case "CAPTURE_FAILED" ->
+                success.equals("false") ? new Ignored() : uncollected(failedCaptureEventType(), null, true);
             case "CAPTURE" ->
                 isRecaptured() && isReference(item.string("originalReference"))
                         ? new WebhookMessage.Collected(item.string("originalReference"), failedCaptureEventType())
@@ -159,11 +160,16 @@ record AdyenEvent(Json item) {
     private ProviderEvent withReason(ProviderEvent event, @Nullable PaymentHint hint) {
         Reply reply = event.reply().withReason(item.string("reason"));
         return new ProviderEvent(
-                event.id(), event.refundRef(), event.outcomeFor(), hint == null ? reply : reply.with(hint), event.refund());
+                event.id(),
+                event.refundRef(),
+                event.outcomeFor(),
+                hint == null ? reply : reply.with(hint),
+                event.refund());
     }
 
     private WebhookMessage refund(Status status) {
-        ParsedRefund refund = parseRefund(item.string("pspReference") + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
+        ParsedRefund refund =
+                parseRefund(item.string("pspReference") + (isPaidAfterAll() ? PAID_AFTER_FAILURE_SUFFIX : ""), status);
         if (refund != null) {
             // "Already refunded" hints at unknown money only if the refused refund is ours. If somebody else's refund
             // is refused, our own earlier refund is the likely cause.

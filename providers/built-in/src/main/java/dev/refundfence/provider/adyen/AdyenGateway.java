@@ -2,9 +2,9 @@ package dev.refundfence.provider.adyen;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -14,7 +14,7 @@ import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
@@ -143,7 +143,8 @@ final class AdyenGateway extends HttpGateway {
             return new Unknown(status / 100 == 2 ? "unreadable_answer" : "http_" + status);
         }
         var unknown = new Unknown("http_" + status + "_" + code);
-        if (UNKNOWN_OUTCOME_CODES.contains(code) || "true".equalsIgnoreCase(reply.headers().get("transient-error"))) {
+        if (UNKNOWN_OUTCOME_CODES.contains(code)
+                || "true".equalsIgnoreCase(reply.headers().get("transient-error"))) {
             return unknown;
         }
         String type = body.string("errorType");

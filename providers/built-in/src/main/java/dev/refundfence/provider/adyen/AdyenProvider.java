@@ -3,11 +3,11 @@ package dev.refundfence.provider.adyen;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookReader;
@@ -86,7 +86,8 @@ public final class AdyenProvider extends BuiltInProvider {
 
     @Override
     public boolean isTest(ProviderSettings settings) {
-        return !isLive(settings) && (settings.baseUrl().getHost().equals(TEST_BASE_URL.getHost()) || settings.isLocal());
+        return !isLive(settings)
+                && (settings.baseUrl().getHost().equals(TEST_BASE_URL.getHost()) || settings.isLocal());
     }
 
     static boolean isLive(ProviderSettings settings) {

@@ -7,8 +7,8 @@ import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
-import dev.refundfence.provider.report.ReportCells;
 import dev.refundfence.provider.report.Report;
+import dev.refundfence.provider.report.ReportCells;
 import dev.refundfence.provider.report.ReportFormat;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -66,7 +66,8 @@ public final class AdyenReport extends Report {
             return null;
         }
         requireAccount(row.text("merchant account"));
-        Instant at = ReportCells.time(row, "creation date", ZoneOffset.ofHours(ZONES.getOrDefault(row.text("timezone"), 0)));
+        Instant at =
+                ReportCells.time(row, "creation date", ZoneOffset.ofHours(ZONES.getOrDefault(row.text("timezone"), 0)));
         extendPeriod(at);
         // A balance transfer can also open a batch, so only one after the last refund closes it.
         hasClosingRow = type.equals("merchantpayout")
@@ -113,7 +114,9 @@ public final class AdyenReport extends Report {
 
     private static @Nullable String key(CsvRow row) {
         String column = "modification merchant reference";
-        return row.text(column).contains("/") ? AdyenGateway.key(row.text(column)) : ReportCells.providerKey(row, column);
+        return row.text(column).contains("/")
+                ? AdyenGateway.key(row.text(column))
+                : ReportCells.providerKey(row, column);
     }
 
     public static final class Format extends ReportFormat {

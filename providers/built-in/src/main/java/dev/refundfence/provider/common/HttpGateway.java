@@ -1,9 +1,9 @@
 package dev.refundfence.provider.common;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.util.Objects;
 

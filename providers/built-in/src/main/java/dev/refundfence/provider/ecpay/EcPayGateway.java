@@ -1,12 +1,12 @@
 package dev.refundfence.provider.ecpay;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WholeDollars;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
@@ -86,7 +86,13 @@ final class EcPayGateway extends HttpGateway {
                     confirmGwsr(trade, registered)
                             ? shown
                             : new PaymentRead.Described(
-                                    shown.captured(), UNCONFIRMED, false, shown.coverage(), null, shown.total(), PaymentRead.Split.NONE));
+                                    shown.captured(),
+                                    UNCONFIRMED,
+                                    false,
+                                    shown.coverage(),
+                                    null,
+                                    shown.total(),
+                                    PaymentRead.Split.NONE));
         } catch (PaymentReadException unconfirmed) {
             return new PaymentResult(new PaymentRead.NoAnswer(unconfirmed.notSent()));
         }

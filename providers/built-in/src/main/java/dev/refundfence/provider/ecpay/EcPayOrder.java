@@ -4,9 +4,9 @@ import static dev.refundfence.provider.PaymentReadException.require;
 import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.List;
 import java.util.Map;

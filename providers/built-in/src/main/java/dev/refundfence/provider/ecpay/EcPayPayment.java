@@ -6,11 +6,11 @@ import static dev.refundfence.provider.PaymentReadException.required;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,8 +138,8 @@ final class EcPayPayment {
         Map<String, Long> minor = new TreeMap<>();
         rows.forEach(row -> minor.merge(row.word(), row.minor(), Long::sum));
         return minor.entrySet().stream()
-                .map(sum ->
-                        Json.quoted(sum.getKey()) + ":" + WholeDollars.toDollars(new Money(sum.getValue(), WholeDollars.TWD)))
+                .map(sum -> Json.quoted(sum.getKey()) + ":"
+                        + WholeDollars.toDollars(new Money(sum.getValue(), WholeDollars.TWD)))
                 .collect(Collectors.joining(",", "{", "}"));
     }
 }

@@ -1,12 +1,12 @@
 package dev.refundfence.provider.ledger;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
-import dev.refundfence.provider.ParsedRefund;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -114,7 +114,8 @@ record LedgerBody(Json json, String text) {
                 payload(),
                 string("tx_id").isEmpty() ? null : string("tx_id"),
                 null,
-                hint, null);
+                hint,
+                null);
     }
 
     private @Nullable Money refunded() {

@@ -3,13 +3,13 @@ package dev.refundfence.provider.ledger;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,11 @@ public final class LedgerContract {
     // Our key is the entry's id, so a look-up is one request. It reads the primary, where a commit is visible at once,
     // so one not-found is enough. An entry that is not ours is found by its own id, or in its debit's list.
     private static final LookupPromise LOOKUP = new LookupPromise(
-            List.of(LookupWay.MERCHANT_REFERENCE, LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, 1);
+            List.of(LookupWay.MERCHANT_REFERENCE, LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT),
+            Duration.ZERO,
+            1,
+            Duration.ZERO,
+            1);
 
     // A request normally executes within seconds. The rest allows for a ledger process that was suspended and resumes.
     private static final Duration MAX_IN_FLIGHT = Duration.ofMinutes(10);

@@ -3,7 +3,6 @@ package dev.refundfence.provider.ledger;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentQuery;
@@ -14,6 +13,7 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.common.HttpGateway;
 import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
 import dev.refundfence.signature.Signable;
@@ -122,8 +122,8 @@ public final class LedgerGateway extends HttpGateway {
                 || !debit.op().equals("DEBIT")
                 || !debit.status().equals("OK")
                 || !debit.accountId().equals(payment.accountId())) {
-            return new PaymentResult(
-                    new PaymentRead.Described(new Money(0, query.amount().currency()), null, false, RefundCoverage.EXPLAINED));
+            return new PaymentResult(new PaymentRead.Described(
+                    new Money(0, query.amount().currency()), null, false, RefundCoverage.EXPLAINED));
         }
         PaymentResult listed = super.readPayment(query);
         if (!(listed.read() instanceof PaymentRead.Described list)) {

@@ -1,13 +1,10 @@
 package dev.refundfence.provider.ledger;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
-import dev.refundfence.provider.RefundListSearch;
-import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -19,8 +16,11 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.RefundListSearch;
+import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.ledger.LedgerBody.LedgerEntry;
 import java.time.Instant;
@@ -184,7 +184,8 @@ final class LedgerReplies {
                     evidence,
                     report(entry.txId(), item)));
         }
-        return new RefundListSearch.Page(body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
+        return new RefundListSearch.Page(
+                body.reply(200), refunds, body.nextCursor().isEmpty(), body.nextCursor());
     }
 
     private ProviderResult read(HttpResult http) {
@@ -245,7 +246,8 @@ final class LedgerReplies {
         ReportedRefund.Status status = status(entry);
         boolean isOk = entry.status().equals("OK");
         String code = isOk ? "nothing_to_refund" : entry.status().toLowerCase(Locale.ROOT);
-        ProviderOutcome outcome = entry.toParsedRefund(status, status == ReportedRefund.Status.UNKNOWN ? entry.status() : code)
+        ProviderOutcome outcome = entry.toParsedRefund(
+                        status, status == ReportedRefund.Status.UNKNOWN ? entry.status() : code)
                 .comparedWith(send);
         // A refund that the ledger had accepted is Failed and not Declined, even in the reply to a resend.
         boolean isRefusal = action == NextAction.SEND && (isOk || REFUSED_ENTRIES.contains(entry.status()));

@@ -2,14 +2,14 @@ package dev.refundfence.provider.linepay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WholeDollars;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;

@@ -1,11 +1,11 @@
 package dev.refundfence.provider.linepay;
 
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.provider.ProviderContract.TimeLimits;
-import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.LookupPromise;
+import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WholeDollars;

@@ -3,24 +3,24 @@ package dev.refundfence.provider.mollie;
 import static dev.refundfence.provider.PaymentReadException.require;
 import static dev.refundfence.provider.PaymentReadException.required;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
-import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.RefundListSearch;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.common.HttpGateway;
 import java.math.BigDecimal;
 import java.net.http.HttpRequest;
@@ -148,7 +148,8 @@ final class MollieGateway extends HttpGateway {
             Json payment = fetchPayment(query.providerPaymentId());
             Money captured = captured(payment);
             Money refunded = amountOrZero(payment, "amountRefunded", captured);
-            long chargedBack = amountOrZero(payment, "amountChargedBack", captured).minor();
+            long chargedBack =
+                    amountOrZero(payment, "amountChargedBack", captured).minor();
             boolean wasChargedBack = chargedBack > 0;
             total = new PaymentHint(List.of(query.providerPaymentId()), wasChargedBack ? null : refunded);
             if (wasChargedBack || payment.has("_links", "chargebacks") || query.key() == null) {
@@ -175,9 +176,17 @@ final class MollieGateway extends HttpGateway {
             // amountRemaining, but nothing else would stop such a transfer.
             boolean stopsTransfer = query.key() == null
                     && remainsTooLittle(payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
-            RefundCoverage verdict =
-                    (complete && !stopsTransfer) || judged == RefundCoverage.CONTAINS_THIS_REFUND ? judged : RefundCoverage.UNEXPLAINED;
-            read = new PaymentRead.Described(captured, null, false, verdict, verdict == RefundCoverage.UNEXPLAINED ? total : null, null, PaymentRead.Split.NONE);
+            RefundCoverage verdict = (complete && !stopsTransfer) || judged == RefundCoverage.CONTAINS_THIS_REFUND
+                    ? judged
+                    : RefundCoverage.UNEXPLAINED;
+            read = new PaymentRead.Described(
+                    captured,
+                    null,
+                    false,
+                    verdict,
+                    verdict == RefundCoverage.UNEXPLAINED ? total : null,
+                    null,
+                    PaymentRead.Split.NONE);
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), total);
         }

@@ -3,13 +3,13 @@ package dev.refundfence.provider.mollie;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookReader;
@@ -28,7 +28,11 @@ public final class MollieProvider extends BuiltInProvider {
     private static final ProviderContract CONTRACT = ProviderContract.NO_GUARANTEES
             .with(new KeyPromise(Alphabet.UUID, ProviderKey.UUID_LENGTH, Duration.ofHours(1), Resend.REPLAYS_ACCEPTED))
             .with(new LookupPromise(
-                    List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2))
+                    List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT),
+                    Duration.ofMinutes(1),
+                    2,
+                    Duration.ofMinutes(5),
+                    2))
             .with(new TimeLimits(
                     Duration.ofHours(1),
                     List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6)),

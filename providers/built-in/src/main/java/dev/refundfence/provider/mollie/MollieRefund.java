@@ -1,13 +1,13 @@
 package dev.refundfence.provider.mollie;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.ParsedRefund;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -44,8 +44,8 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
             return null;
         }
         // Mollie's own samples show metadata both as an object and as the text of one.
-        String key =
-                json.string("metadata", KEY) + Json.parse(json.string("metadata")).string(KEY);
+        String key = json.string("metadata", KEY)
+                + Json.parse(json.string("metadata")).string(KEY);
         String word = json.string("status");
         Status status = switch (word) {
             case "refunded" -> Status.SUCCEEDED;

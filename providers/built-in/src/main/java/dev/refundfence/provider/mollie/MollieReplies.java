@@ -1,10 +1,8 @@
 package dev.refundfence.provider.mollie;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -12,8 +10,10 @@ import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.List;
@@ -72,15 +72,17 @@ final class MollieReplies {
         if (status == 404) {
             return ReviewReason.REFUSED_FOR_NOW;
         }
-        return LOW_BALANCE.matcher(detail).find() && !REFUNDED_OR_CHARGED_BACK.matcher(detail).find()
+        return LOW_BALANCE.matcher(detail).find()
+                        && !REFUNDED_OR_CHARGED_BACK.matcher(detail).find()
                 ? ReviewReason.INSUFFICIENT_BALANCE
                 : ReviewReason.REFUSAL_UNCLEAR;
     }
 
     static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
-            MollieRefund refund =
-                    reply.status() == 200 || reply.status() == 201 ? MollieRefund.parse(Json.parse(reply.body())) : null;
+            MollieRefund refund = reply.status() == 200 || reply.status() == 201
+                    ? MollieRefund.parse(Json.parse(reply.body()))
+                    : null;
             return refund == null ? withoutRefund(reply) : refund.parsed().toResult(send, refund.evidence());
         });
     }
@@ -111,7 +113,9 @@ final class MollieReplies {
             if (refund != null) {
                 return ProviderResult.found(id, refund.toEvent());
             }
-            return mollieErrorStatus(reply) == 404 ? error(new NotFound("in its payment"), reply, null) : withoutRefund(reply);
+            return mollieErrorStatus(reply) == 404
+                    ? error(new NotFound("in its payment"), reply, null)
+                    : withoutRefund(reply);
         });
     }
 
@@ -124,7 +128,8 @@ final class MollieReplies {
                 : new RefundListSearch.Page(
                         reply,
                         refunds.stream()
-                                .map(refund -> refund.parsed().toListedRefund(send, refund.evidence(), refund.createdAt()))
+                                .map(refund ->
+                                        refund.parsed().toListedRefund(send, refund.evidence(), refund.createdAt()))
                                 .toList(),
                         MollieRefund.isLast(body),
                         MollieRefund.next(body));

@@ -1,11 +1,11 @@
 package dev.refundfence.provider.newebpay;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WholeDollars;
 import dev.refundfence.provider.common.HttpGateway;
 import java.nio.charset.StandardCharsets;

@@ -6,11 +6,11 @@ import static dev.refundfence.provider.PaymentReadException.required;
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,8 @@ final class NewebPayPayment {
     private NewebPayPayment() {}
 
     /** Reads the {@code Result} object of NewebPay's reply. */
-    static PaymentRead.Described parse(NewebPayTrade trade, NewebPayKeys keys, Json result) throws PaymentReadException {
+    static PaymentRead.Described parse(NewebPayTrade trade, NewebPayKeys keys, Json result)
+            throws PaymentReadException {
         Money amount = required(WholeDollars.parse(result.scalar("Amt")));
         require(amount.minor() > 0 && trade.isNamedIn(result));
         if (!keys.isCheckCode(result.string("CheckCode"), trade, WholeDollars.toDollars(amount))) {

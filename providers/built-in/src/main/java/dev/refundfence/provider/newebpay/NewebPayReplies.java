@@ -6,6 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -16,7 +17,6 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WholeDollars;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -44,7 +44,8 @@ final class NewebPayReplies {
             String evidence = body.extract("Status", "Result.Amt", "Result.MerchantOrderNo", "Result.TradeNo");
             if (code.equals(SUCCESS)) {
                 Money amount = WholeDollars.parse(result.scalar("Amt"));
-                return new ProviderResult(accepted(trade, result, requested, amount), new Reply(code, amount, evidence));
+                return new ProviderResult(
+                        accepted(trade, result, requested, amount), new Reply(code, amount, evidence));
             }
             return new ProviderResult(
                             trade.isContradictedBy(result)

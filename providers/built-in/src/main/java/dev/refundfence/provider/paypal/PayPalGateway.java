@@ -1,21 +1,21 @@
 package dev.refundfence.provider.paypal;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
-import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
+import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.common.HttpGateway;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -163,7 +163,8 @@ final class PayPalGateway extends HttpGateway {
      * possible: a subscription's capture has no order, and PayPal forgets old orders.
      */
     private ProviderResult lookUpInOrder(SendRequest send) {
-        Function<HttpResult, ProviderResult> onError = http -> ProviderResult.fromHttp(http, PayPalReplies::withoutRefund);
+        Function<HttpResult, ProviderResult> onError =
+                http -> ProviderResult.fromHttp(http, PayPalReplies::withoutRefund);
         HttpResult http = api.get(capture(send.providerPaymentId()));
         Json capture = Json.parse(http instanceof Replied reply && reply.status() == 200 ? reply.body() : "");
         if (!capture.string("id").equals(send.providerPaymentId())) {
@@ -193,7 +194,8 @@ final class PayPalGateway extends HttpGateway {
                 : new RefundListSearch.Page(
                         reply,
                         refunds.stream()
-                                .map(refund -> refund.parsed().toListedRefund(send, refund.evidence(), refund.createdAt()))
+                                .map(refund ->
+                                        refund.parsed().toListedRefund(send, refund.evidence(), refund.createdAt()))
                                 .toList(),
                         true,
                         Optional.empty());

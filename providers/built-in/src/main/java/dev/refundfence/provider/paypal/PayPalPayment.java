@@ -11,11 +11,11 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.PaymentReadException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -170,7 +170,9 @@ final class PayPalPayment {
                 null,
                 isHeld(capture) || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 verdict,
-                verdict == RefundCoverage.UNEXPLAINED ? totalHint : null, null, PaymentRead.Split.NONE);
+                verdict == RefundCoverage.UNEXPLAINED ? totalHint : null,
+                null,
+                PaymentRead.Split.NONE);
     }
 
     /** The capture's refunds in its order; null if there is no order, or PayPal does not show it to us. */
@@ -193,7 +195,8 @@ final class PayPalPayment {
             HttpResult http = PayPalRefund.ID.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
             if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
                 PayPalRefund refund = required(PayPalRefund.parse(body(http, "refund"), query.providerPaymentId()));
-                if (refund.id().equals(id) && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
+                if (refund.id().equals(id)
+                        && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
                     found.add(refund);
                 }
             }
@@ -277,6 +280,7 @@ final class PayPalPayment {
     }
 
     private static Json body(HttpResult http, String resource) throws PaymentReadException {
-        return Json.parse(PaymentReadException.requireOkBody(http, reply -> PayPalReplies.readFailure(reply, resource)));
+        return Json.parse(
+                PaymentReadException.requireOkBody(http, reply -> PayPalReplies.readFailure(reply, resource)));
     }
 }

@@ -2,14 +2,14 @@ package dev.refundfence.provider.paypal;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.SendRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  * @param evidence the fields to store, without the note and the merchant's references, which may hold personal data
  */
 record PayPalRefund(
-        ParsedRefund parsed, @Nullable Money total, @Nullable Instant createdAt, String evidence) {
+        ParsedRefund parsed,
+        @Nullable Money total,
+        @Nullable Instant createdAt,
+        String evidence) {
 
     /** The form of PayPal's ids, which must be safe in a URL and fit their columns. */
     static final Pattern ID = Pattern.compile("[A-Za-z0-9-]{1,255}");
@@ -104,7 +107,8 @@ record PayPalRefund(
                         return null;
                     }
                     if (refund.parsed().providerPaymentId().equals(capture)
-                            || (key != null && key.value().equals(refund.parsed().providerKey()))) {
+                            || (key != null
+                                    && key.value().equals(refund.parsed().providerKey()))) {
                         refunds.add(refund);
                     }
                 }
@@ -165,7 +169,8 @@ record PayPalRefund(
     }
 
     private ProviderEvent withTotal(ProviderEvent event) {
-        return new ProviderEvent(event.id(), event.refundRef(), event.outcomeFor(), withTotal(event.reply()), event.refund());
+        return new ProviderEvent(
+                event.id(), event.refundRef(), event.outcomeFor(), withTotal(event.reply()), event.refund());
     }
 
     /** The refunded total is a hint about other money only if it exceeds this refund's amount. */

@@ -1,7 +1,6 @@
 package dev.refundfence.provider.paypal;
 
 import dev.refundfence.core.Truncate;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
@@ -15,6 +14,7 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import java.util.List;
 import java.util.Locale;
@@ -39,9 +39,10 @@ final class PayPalReplies {
 
     // Refusals about our account, our request or a temporary state. If they were final, one wrong setting would fail
     // every refund.
-    private static final Pattern FIXABLE_ISSUES = Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
-            + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
-            + "|INVALID_RESOURCE_ID");
+    private static final Pattern FIXABLE_ISSUES =
+            Pattern.compile("PAYEE_ACCOUNT_\\w+|REFUND_IS_RESTRICTED|PLATFORM_FEE_\\w+"
+                    + "|MISSING_REQUIRED_PARAMETER|INVALID_PARAMETER_SYNTAX|INVALID_STRING_LENGTH|PERMISSION_DENIED"
+                    + "|INVALID_RESOURCE_ID");
 
     /** Refusals after which the customer may have the money anyway, from a dispute or a reversal of the capture. */
     private static final Pattern UNCLEAR_ISSUES =

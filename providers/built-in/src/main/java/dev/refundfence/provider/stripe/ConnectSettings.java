@@ -15,8 +15,8 @@ final class ConnectSettings {
     private static final String FEE = "refund-application-fee";
 
     /** Why a destination charge is not refunded without the settings. */
-    static final String NOT_CONFIGURED = "it is a Connect destination charge: set the provider's " + TRANSFER + " and " + FEE
-            + " to true or false, to say whether the seller's transfer and our fee are taken back";
+    static final String NOT_CONFIGURED = "it is a Connect destination charge: set the provider's " + TRANSFER + " and "
+            + FEE + " to true or false, to say whether the seller's transfer and our fee are taken back";
 
     private ConnectSettings() {}
 

@@ -1,15 +1,15 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.ParsedRefund;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -294,7 +294,8 @@ record StripeBody(Json json, String text) {
         String status = refund == null || refund.status().isEmpty() ? defaultStatus : refund.status();
         return refund == null
                 ? new Reply(status, null, payload(), null, null, hint, null)
-                : new Reply(Truncate.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint, null);
+                : new Reply(
+                        Truncate.code(status), refund.amount(), payload(), refund.id(), bankReference(), hint, null);
     }
 
     private @Nullable String bankReference() {
@@ -304,7 +305,9 @@ record StripeBody(Json json, String text) {
 
     private String payload() {
         Json error = json.object("error");
-        Json kept = error.has() ? error.retain(EVIDENCE_ERROR_FIELDS) : json.retain(EVIDENCE_FIELDS).retain(EVIDENCE_METADATA_FIELDS, "metadata");
+        Json kept = error.has()
+                ? error.retain(EVIDENCE_ERROR_FIELDS)
+                : json.retain(EVIDENCE_FIELDS).retain(EVIDENCE_METADATA_FIELDS, "metadata");
         // A body that is no JSON object, such as a proxy's error page, is stored as it came.
         return Truncate.excerpt(json.has() ? kept.toJson() : text);
     }

@@ -3,13 +3,13 @@ package dev.refundfence.provider.stripe;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
-import dev.refundfence.provider.ProviderContract.TimeLimits;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.Resend;
+import dev.refundfence.provider.ProviderContract.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 
@@ -24,7 +24,11 @@ public final class StripeContract {
     // Only search is documented as lagging, but lists are not guaranteed to be current, so one not-found is not enough.
     // Two pages hold 200 refunds of one payment.
     private static final LookupPromise LOOKUP = new LookupPromise(
-            List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT), Duration.ofMinutes(1), 2, Duration.ofMinutes(5), 2);
+            List.of(LookupWay.PROVIDER_ID, LookupWay.LIST_BY_PAYMENT),
+            Duration.ofMinutes(1),
+            2,
+            Duration.ofMinutes(5),
+            2);
 
     // Stripe does not document how long a request may execute after its connection broke, so the default of an hour
     // applies.

@@ -1,17 +1,17 @@
 package dev.refundfence.provider.stripe;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Split;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
-import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;

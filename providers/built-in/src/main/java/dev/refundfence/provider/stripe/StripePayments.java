@@ -5,7 +5,6 @@ import static dev.refundfence.provider.PaymentReadException.required;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.NeverSent;
@@ -15,6 +14,7 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.PaymentRead.Split;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
@@ -24,8 +24,8 @@ import dev.refundfence.provider.ProviderOutcome.Failed;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.stripe.StripeBody.StripeRefund;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,13 +120,15 @@ final class StripePayments {
         if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
             return result;
         }
-        StripeRefund refund = Objects.requireNonNull(StripeBody.parse(reply.body()).entry());
+        StripeRefund refund =
+                Objects.requireNonNull(StripeBody.parse(reply.body()).entry());
         StripePayments payment = new StripePayments(refund.paymentId(), get, maxPages);
         return switch (payment.fetchKindOf(refund, false)) {
             case REFUND ->
                 payment.totalHint == null
                         ? result
-                        : ProviderResult.found(id, StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.totalHint));
+                        : ProviderResult.found(
+                                id, StripeReplies.toEvent(id, StripeBody.parse(reply.body()), payment.totalHint));
             case RELEASED -> new ProviderResult(new Failed(id, RELEASED_REST), null);
             case PRESUMABLY_RELEASED -> new ProviderResult(new Declined(RELEASED_REST), null, result.reports());
             // The entry stays an unconfirmed hint, which counts meanwhile. If it were confirmed now, a released rest
@@ -184,8 +186,9 @@ final class StripePayments {
         boolean matchesOurRecords = ours != null && total != null && total.minor() == ours;
         // The list is skipped only if Stripe and our records both show zero. Equal totals above zero prove nothing: one
         // of our refunds may have come back, and somebody else made one of the same amount.
-        RefundCoverage refunds =
-                matchesOurRecords && refunded == 0 ? RefundCoverage.EXPLAINED : listAndAssessRefunds(query, charge, captured.currency(), matchesOurRecords);
+        RefundCoverage refunds = matchesOurRecords && refunded == 0
+                ? RefundCoverage.EXPLAINED
+                : listAndAssessRefunds(query, charge, captured.currency(), matchesOurRecords);
         return new PaymentRead.Described(
                 captured,
                 charge.idIn("source_transfer").isEmpty() ? null : FROM_PLATFORM,
@@ -242,7 +245,8 @@ final class StripePayments {
     }
 
     /** Lists the refunds into {@link #listed}, without a released rest, and judges whether they explain the total. */
-    private RefundCoverage listAndAssessRefunds(PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
+    private RefundCoverage listAndAssessRefunds(
+            PaymentQuery query, StripeBody charge, String currency, boolean matchesOurRecords)
             throws PaymentReadException {
         boolean complete = listRefunds();
         List<StripeRefund> entries = listed.stream()
@@ -256,8 +260,8 @@ final class StripePayments {
         if (key != null && entries.stream().anyMatch(entry -> key.value().equals(entry.providerKey()))) {
             return RefundCoverage.CONTAINS_THIS_REFUND;
         }
-        boolean mayBeThisDebt =
-                oldest == Kind.PRESUMABLY_RELEASED && mayHavePaidSameDebt(entries.getLast().amount(), query);
+        boolean mayBeThisDebt = oldest == Kind.PRESUMABLY_RELEASED
+                && mayHavePaidSameDebt(entries.getLast().amount(), query);
         // The list is newer than the total, so its sum may be higher. Failed refunds are left out, because their amount
         // could hide a refund that the list still lacks.
         long shown = entries.stream()
@@ -452,7 +456,8 @@ final class StripePayments {
 
     /** {@code resources} names what a restricted API key must be allowed to read, for the error message. */
     private StripeBody fetch(String path, String resources) throws PaymentReadException {
-        return StripeBody.parse(PaymentReadException.requireOkBody(get.apply(path), reply -> refusal(reply, resources)));
+        return StripeBody.parse(
+                PaymentReadException.requireOkBody(get.apply(path), reply -> refusal(reply, resources)));
     }
 
     private static @Nullable NotSent refusal(Replied reply, String resources) {

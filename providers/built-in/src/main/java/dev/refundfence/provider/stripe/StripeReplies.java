@@ -1,13 +1,10 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.core.Truncate;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
-import dev.refundfence.provider.RefundListSearch;
-import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -15,8 +12,11 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.RefundListSearch;
+import dev.refundfence.provider.RefundListSearch.ListedRefund;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.stripe.StripeBody.StripeRefund;
 import java.time.Instant;
@@ -90,7 +90,8 @@ final class StripeReplies {
                 new ProviderEvent.RefundRef(refund.providerKey(), refund.id()),
                 refund.toParsedRefund()::comparedWith,
                 object.reply("no_status", hint),
-                new ReportedRefund(refund.id(), object.paymentIds(), refund.amount(), refund.state(), createdNoLaterThan));
+                new ReportedRefund(
+                        refund.id(), object.paymentIds(), refund.amount(), refund.state(), createdNoLaterThan));
     }
 
     /** Interprets the reply to a request for any refund by its id. */
@@ -202,9 +203,11 @@ final class StripeReplies {
 
         // Error codes that decide nothing: another request is working on the payment, or Stripe does not know how this
         // request ended.
-        private static final Pattern UNKNOWN_OUTCOME_CODES = Pattern.compile("idempotency_.*|.*timeout|processing_error");
+        private static final Pattern UNKNOWN_OUTCOME_CODES =
+                Pattern.compile("idempotency_.*|.*timeout|processing_error");
 
-        private static final Pattern LOW_BALANCE_CODES = Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
+        private static final Pattern LOW_BALANCE_CODES =
+                Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
 
         // Errors about our account or request format. If they were final, one wrong setting would fail every refund.
         private static final Pattern FIXABLE_CODES = Pattern.compile(

@@ -1,8 +1,8 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.RefundLabels;
+import dev.refundfence.provider.SendRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

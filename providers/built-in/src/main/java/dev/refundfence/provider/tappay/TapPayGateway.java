@@ -3,15 +3,15 @@ package dev.refundfence.provider.tappay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.Hmac;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.SendContext;
-import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WholeDollars;
 import dev.refundfence.provider.common.HttpGateway;
 import java.net.http.HttpRequest;
@@ -56,8 +56,10 @@ final class TapPayGateway extends HttpGateway {
     @Override
     public ProviderResult send(SendRequest send, SendContext sending) {
         String stored = storedRequest(send);
-        String body = prependField("bank_refund_id", bankRefundId(send.providerKey(), sending.earlierRefusals()), stored);
-        return ProviderResult.fromHttp(post("/tpc/transaction/refund", body), reply -> TapPayReplies.sendResult(send, reply));
+        String body =
+                prependField("bank_refund_id", bankRefundId(send.providerKey(), sending.earlierRefusals()), stored);
+        return ProviderResult.fromHttp(
+                post("/tpc/transaction/refund", body), reply -> TapPayReplies.sendResult(send, reply));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.refundfence.provider.tappay;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -13,6 +12,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WholeDollars;
 import java.util.regex.Pattern;

@@ -2,10 +2,10 @@ package dev.refundfence.provider.adyen;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
 
+import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import dev.refundfence.fake.FakeAdyen;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -102,7 +102,8 @@ class AdyenSuiteTest extends ProviderSuite {
     }
 
     private String[] fields(RefundCase reported) {
-        String done = "R000000000000001," + PAYMENT + ",ShopECOM," + sendRequest().providerKey() + ",1500,EUR,REFUND,true";
+        String done =
+                "R000000000000001," + PAYMENT + ",ShopECOM," + sendRequest().providerKey() + ",1500,EUR,REFUND,true";
         String fields = switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("REFUND", "POSTPONED_REFUND");

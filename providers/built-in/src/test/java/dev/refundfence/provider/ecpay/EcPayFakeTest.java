@@ -5,6 +5,8 @@ import static dev.refundfence.provider.ecpay.EcPayTest.twd;
 import static dev.refundfence.provider.ecpay.EcPayTest.unread;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.fake.FakeEcPay;
+import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Pending;
@@ -12,8 +14,6 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeEcPay;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.refundfence.provider.ledger;
 import static dev.refundfence.provider.ledger.LedgerSends.PROVIDER_KEY;
 import static dev.refundfence.provider.ledger.LedgerSends.REQUEST;
 import static dev.refundfence.provider.ledger.LedgerSends.entry;
-import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
 import static dev.refundfence.provider.ledger.LedgerSends.problem;
+import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -94,7 +94,8 @@ class LedgerListingTest {
             LookupPromise byList =
                     new LookupPromise(List.of(LookupWay.LIST_BY_PAYMENT), Duration.ZERO, 1, Duration.ZERO, REQUESTS);
             ProviderResult reply = LedgerSends.gateway(
-                            server.address(), LedgerContract.DEFAULT.with(patient).with(byList))
+                            server.address(),
+                            LedgerContract.DEFAULT.with(patient).with(byList))
                     .lookUp(sendRequest(REQUEST), LookupWay.LIST_BY_PAYMENT);
             return new Asked(reply, server.requests());
         }

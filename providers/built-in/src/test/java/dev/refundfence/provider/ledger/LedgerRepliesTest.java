@@ -2,8 +2,8 @@ package dev.refundfence.provider.ledger;
 
 import static dev.refundfence.provider.ledger.LedgerSends.PROVIDER_KEY;
 import static dev.refundfence.provider.ledger.LedgerSends.entry;
-import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
 import static dev.refundfence.provider.ledger.LedgerSends.problem;
+import static dev.refundfence.provider.ledger.LedgerSends.sendRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -35,11 +35,13 @@ class LedgerRepliesTest {
     private static final String ID = PROVIDER_KEY.value();
 
     private static ProviderOutcome sent(int status, String body) {
-        return LedgerReplies.sendResult(sendRequest(null), answered(status, body)).outcome();
+        return LedgerReplies.sendResult(sendRequest(null), answered(status, body))
+                .outcome();
     }
 
     private static ProviderOutcome lookedUp(int status, String body) {
-        return LedgerReplies.lookUpResult(sendRequest(null), answered(status, body)).outcome();
+        return LedgerReplies.lookUpResult(sendRequest(null), answered(status, body))
+                .outcome();
     }
 
     private static HttpResult answered(int status, String body) {
@@ -226,7 +228,8 @@ class LedgerRepliesTest {
 
         assertThat(LedgerReplies.sendResult(sendRequest(null), answer).outcome())
                 .isEqualTo(new NotSent("rate_limited", Duration.ofSeconds(7)));
-        assertThat(LedgerReplies.lookUpResult(sendRequest(null), answer).outcome()).isInstanceOf(NotSent.class);
+        assertThat(LedgerReplies.lookUpResult(sendRequest(null), answer).outcome())
+                .isInstanceOf(NotSent.class);
     }
 
     @ParameterizedTest

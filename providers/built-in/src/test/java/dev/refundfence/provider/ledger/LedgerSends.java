@@ -1,14 +1,14 @@
 package dev.refundfence.provider.ledger;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.SendRequest;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

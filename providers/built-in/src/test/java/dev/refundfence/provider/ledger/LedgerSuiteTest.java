@@ -50,7 +50,9 @@ class LedgerSuiteTest extends ProviderSuite {
 
     @Override
     protected Reaction found(LookupWay way, RefundCase reported) {
-        return way == LookupWay.LIST_BY_PAYMENT ? answering(200, "{\"items\":[" + entry(reported) + "]}") : reply(reported);
+        return way == LookupWay.LIST_BY_PAYMENT
+                ? answering(200, "{\"items\":[" + entry(reported) + "]}")
+                : reply(reported);
     }
 
     @Override

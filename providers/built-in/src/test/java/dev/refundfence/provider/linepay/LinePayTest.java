@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeLinePay;
+import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -20,8 +22,6 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeLinePay;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -97,7 +97,8 @@ class LinePayTest {
                         pending -> assertThat(pending.providerRefundId()).isEqualTo(REFUND));
 
         assertThat(linePay.moved(PAYMENT)).containsExactly(2_000L);
-        assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured()).isEqualTo(PAID);
+        assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured())
+                .isEqualTo(PAID);
         assertThat(total().minor()).isEqualTo(2_000);
         assertThat(total().listed()).isEqualTo(Map.of(REFUND, 2_000L));
     }

@@ -2,11 +2,11 @@ package dev.refundfence.provider.mollie;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
 
+import dev.refundfence.fake.Webhook;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import dev.refundfence.fake.Webhook;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

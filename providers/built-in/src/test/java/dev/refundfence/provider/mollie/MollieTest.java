@@ -4,9 +4,9 @@ import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.fake.FakeMollie;
+import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.Dispute;
-import dev.refundfence.provider.RefundListSearch;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
@@ -16,6 +16,8 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.RefundListSearch;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
@@ -23,8 +25,6 @@ import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.WebhookMessage.Ignored;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeMollie;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,8 @@ class MollieTest {
                     .isInstanceOf(Pending.class);
             assertThat(mollie.moved("tr_" + currency)).containsExactly(1_234L);
         }
-        assertThat(account.sendRequest("tr_1", new Money(10, "JPY")).sentRequest()).contains("\"10\"");
+        assertThat(account.sendRequest("tr_1", new Money(10, "JPY")).sentRequest())
+                .contains("\"10\"");
         assertThat(account.sendRequest("tr_1", TEN).sentRequest()).contains("\"10.00\"");
     }
 

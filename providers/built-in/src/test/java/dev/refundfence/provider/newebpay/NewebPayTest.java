@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -18,6 +17,7 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;

@@ -18,7 +18,8 @@ class PayPalSettingsTest {
 
     @Test
     void its_webhooks_cannot_be_declared_proof() {
-        ProviderContract trusting = paypal.contract().with(new ProviderContract.Capabilities(true, true, Map.of(), true));
+        ProviderContract trusting =
+                paypal.contract().with(new ProviderContract.Capabilities(true, true, Map.of(), true));
 
         assertThat(paypal.validate(settings("https://api-m.paypal.com", "live", trusting)))
                 .singleElement()

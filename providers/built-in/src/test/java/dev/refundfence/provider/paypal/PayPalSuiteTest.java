@@ -3,12 +3,12 @@ package dev.refundfence.provider.paypal;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
-import dev.refundfence.fake.FakePayPal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

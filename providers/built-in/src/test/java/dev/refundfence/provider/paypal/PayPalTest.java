@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.Webhook;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentHint;
@@ -24,14 +25,13 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.WebhookMessage.Authentic;
 import dev.refundfence.provider.WebhookMessage.Forged;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakePayPal;
-import dev.refundfence.fake.Webhook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Clock;
@@ -180,7 +180,8 @@ class PayPalTest {
         "CHARGEBACK, NONE, 20.00, LOST, EXPLAINED"
     })
     void a_refund_that_has_ended_a_dispute_counts_once(
-            String stage, String reason, String refunded, Dispute.Status status, RefundCoverage verdict) throws IOException {
+            String stage, String reason, String refunded, Dispute.Status status, RefundCoverage verdict)
+            throws IOException {
         String dispute = """
             {"dispute_id":"PP-1","status":"RESOLVED","dispute_life_cycle_stage":"%s",\
             "dispute_amount":{"currency_code":"EUR","value":"100.00"},"dispute_outcome":{"outcome_code":"RESOLVED_BUYER_FAVOUR",\
@@ -191,7 +192,8 @@ class PayPalTest {
 
         assertThat(((PaymentRead.Described) result.read()).coverage()).isEqualTo(verdict);
         assertThat(result.disputes())
-                .containsExactly(new Dispute("PP-1", List.of(CAPTURE), status, Money.parseMajorUnits(refunded, "EUR"), null));
+                .containsExactly(
+                        new Dispute("PP-1", List.of(CAPTURE), status, Money.parseMajorUnits(refunded, "EUR"), null));
     }
 
     @Test
@@ -298,8 +300,8 @@ class PayPalTest {
             "amount":{"total":"%s","currency":"EUR"},"total_refunded_amount":{"value":"40.00","currency":"EUR"}}}\
             """.formatted(kind, field, CAPTURE, amount);
 
-        var heard =
-                (Authentic) account.readWebhook(paypal.signed(event).headers(), event).getFirst();
+        var heard = (Authentic)
+                account.readWebhook(paypal.signed(event).headers(), event).getFirst();
 
         assertThat(heard.event().refund())
                 .isEqualTo(new ReportedRefund("R1", List.of(CAPTURE), new Money(3_000, "EUR"), Status.SUCCEEDED));

@@ -70,7 +70,8 @@ final class Meanings {
                 none.notSent().reason() == StopReason.PAYMENT_NOT_FOUND
                         ? NO_SUCH_PAYMENT
                         : UNKNOWN + none.notSent().why();
-            case PaymentRead.Described shown when shown.unsupportedReason() != null -> UNKNOWN + shown.unsupportedReason();
+            case PaymentRead.Described shown
+            when shown.unsupportedReason() != null -> UNKNOWN + shown.unsupportedReason();
             case PaymentRead.Described shown -> of(shown, result);
         };
     }

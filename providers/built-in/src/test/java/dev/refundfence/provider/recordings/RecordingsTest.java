@@ -21,9 +21,11 @@ import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.LineErrors;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.adyen.AdyenProvider;
 import dev.refundfence.provider.adyen.AdyenReport;
@@ -36,8 +38,6 @@ import dev.refundfence.provider.paypal.PayPalWebhooksAt;
 import dev.refundfence.provider.recordings.Recordings.Exchange;
 import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeAdyen;
-import dev.refundfence.fake.FakePayPal;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
@@ -95,7 +95,8 @@ class RecordingsTest {
         if (exchange.call().equals("POST /v1/refunds")) {
             playback.answer("/v1/refunds", exchange.status(), reply);
             if (exchange.status() == 200) {
-                SendRequest send = account.sendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
+                SendRequest send =
+                        account.sendRequest(reply.path("payment_intent").asText(), stripeMoney(reply, "amount"));
                 playback.judge(
                         "refund", file, succeeded, Meanings.of(account.gateway().send(send)));
             } else {
@@ -253,7 +254,8 @@ class RecordingsTest {
             says = Meanings.refund("SUCCEEDED", refund.path("id").asText(), List.of(capture), payPalMoney(refund));
         }
         playback.noteEvent(body);
-        List<WebhookMessage> read = account.readWebhook(playback.fake.signed(body).headers(), body);
+        List<WebhookMessage> read =
+                account.readWebhook(playback.fake.signed(body).headers(), body);
         playback.judge("event", event.path("id"), says, Meanings.of(read));
     }
 
@@ -339,8 +341,7 @@ class RecordingsTest {
                         .split(" "))
                 .map(field -> item.at("/" + field).asText(""))
                 .toArray(String[]::new);
-        JsonNode signature =
-                json(((FakeAdyen) playback.fake).event(signed)).findValue("hmacSignature");
+        JsonNode signature = json(((FakeAdyen) playback.fake).event(signed)).findValue("hmacSignature");
         item.withObjectProperty("additionalData").set("hmacSignature", signature);
 
         String id = item.path("pspReference").asText();
@@ -394,7 +395,10 @@ class RecordingsTest {
                     .readAll(line -> read.add(Meanings.refund(
                             line.status(), line.providerRefundId(), line.providerPaymentIds(), line.amount())));
             playback.judge(
-                    "report", file, "" + says, faults.count() == 0 ? "" + read : Meanings.UNKNOWN + faults.firstErrors());
+                    "report",
+                    file,
+                    "" + says,
+                    faults.count() == 0 ? "" + read : Meanings.UNKNOWN + faults.firstErrors());
         }
     }
 

@@ -3,11 +3,11 @@ package dev.refundfence.provider.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

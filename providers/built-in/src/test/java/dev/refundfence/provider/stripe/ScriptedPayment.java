@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
-import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.Described;
+import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;

@@ -3,9 +3,9 @@ package dev.refundfence.provider.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

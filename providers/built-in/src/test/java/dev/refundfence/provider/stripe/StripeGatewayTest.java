@@ -4,9 +4,9 @@ import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
 import static dev.refundfence.provider.stripe.StripeSends.error;
 import static dev.refundfence.provider.stripe.StripeSends.gateway;
 import static dev.refundfence.provider.stripe.StripeSends.known;
-import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +20,6 @@ import com.stripe.net.ApiResource.RequestMethod;
 import com.stripe.net.FormEncoder;
 import com.stripe.param.RefundCreateParams;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
@@ -29,6 +28,7 @@ import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
 import java.io.IOException;
@@ -131,7 +131,8 @@ class StripeGatewayTest {
     private static List<String> requestsOf(Reaction reaction) throws IOException {
         RawServer server = new RawServer(reaction);
         ProviderGateway gateway = gateway(server.address());
-        ProviderOutcome sent = gateway.send(sendRequest(gateway.render(sendRequest(null)))).outcome();
+        ProviderOutcome sent =
+                gateway.send(sendRequest(gateway.render(sendRequest(null)))).outcome();
         ProviderOutcome lookedUp =
                 gateway.lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT).outcome();
         server.close();

@@ -1,9 +1,9 @@
 package dev.refundfence.provider.stripe;
 
 import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
-import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult.Replied;
@@ -32,7 +32,8 @@ class StripeListingTest {
 
     private static ProviderResult read(String... pages) {
         Deque<String> left = new ArrayDeque<>(List.of(pages));
-        return StripeReplies.fromList(sendRequest(null), pages.length, last -> new Replied(200, Map.of(), left.remove()));
+        return StripeReplies.fromList(
+                sendRequest(null), pages.length, last -> new Replied(200, Map.of(), left.remove()));
     }
 
     @Test

@@ -4,13 +4,13 @@ import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.provider.SendRequest;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -80,7 +80,8 @@ class StripeMockTest {
         SendRequest send = sendRequest("ch_1", new Money(1500, "USD"), null);
 
         assertThat(gateway.findPayment("ch_1").providerPaymentId()).isEqualTo("ch_1");
-        assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).reply().payload()).contains("\"object\":\"list\"");
+        assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).reply().payload())
+                .contains("\"object\":\"list\"");
         assertThat(gateway.send(sendRequest("ch_1", send.amount(), gateway.render(send)))
                         .outcome())
                 .isInstanceOf(Succeeded.class);
@@ -95,9 +96,12 @@ class StripeMockTest {
 
     @Test
     void its_lists_and_refunds_are_read_and_are_not_ours() {
-        assertThat(gateway.lookUp(StripeSends.known("re_1"), LookupWay.PROVIDER_ID).outcome())
+        assertThat(gateway.lookUp(StripeSends.known("re_1"), LookupWay.PROVIDER_ID)
+                        .outcome())
                 .isInstanceOf(Mismatch.class);
-        assertThat(gateway.lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT).reply().payload())
+        assertThat(gateway.lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT)
+                        .reply()
+                        .payload())
                 .contains("\"object\":\"list\"");
     }
 }

@@ -1,8 +1,8 @@
 package dev.refundfence.provider.stripe;
 
 import static dev.refundfence.provider.stripe.StripeSends.error;
-import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.stripe.StripeSends.page;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,8 +10,8 @@ import dev.refundfence.core.Money;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.PaymentRead.Described;
+import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;

@@ -1,8 +1,8 @@
 package dev.refundfence.provider.stripe;
 
 import static dev.refundfence.provider.stripe.StripeSends.error;
-import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -201,9 +201,11 @@ class StripeRepliesTest {
 
     @Test
     void evidence_names_the_refund_and_has_no_personal_data() {
-        ProviderResult done = StripeReplies.sendResult(sendRequest(null), new Replied(200, Map.of(), refund("succeeded")));
+        ProviderResult done =
+                StripeReplies.sendResult(sendRequest(null), new Replied(200, Map.of(), refund("succeeded")));
         ProviderResult refused = StripeReplies.sendResult(
-                sendRequest(null), new Replied(400, Map.of(), error("invalid_request_error", "charge_disputed", "charge")));
+                sendRequest(null),
+                new Replied(400, Map.of(), error("invalid_request_error", "charge_disputed", "charge")));
 
         assertThat(done.reply().amount()).isEqualTo(new Money(1500, "EUR"));
         assertThat(done.reply().statusWord()).isEqualTo("succeeded");

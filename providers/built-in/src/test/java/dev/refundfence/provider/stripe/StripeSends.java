@@ -1,14 +1,14 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.SendRequest;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;

@@ -45,7 +45,9 @@ class StripeSuiteTest extends ProviderSuite {
 
     @Override
     protected Reaction found(LookupWay way, RefundCase reported) {
-        return way == LookupWay.PROVIDER_ID ? reply(reported) : answering(200, StripeSends.page(false, refund(reported)));
+        return way == LookupWay.PROVIDER_ID
+                ? reply(reported)
+                : answering(200, StripeSends.page(false, refund(reported)));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.refundfence.provider.stripe;
 
 import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
-import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
+import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -222,7 +222,8 @@ class StripeWebhooksTest {
     void a_refund_that_was_made_by_hand_is_reported_by_its_id_alone() {
         String byHand = refund("succeeded").replaceFirst("\"metadata\":\\{[^}]*}", "\"metadata\":{}");
 
-        assertThat(event(body("refund.created", byHand)).refundRef()).isEqualTo(new ProviderEvent.RefundRef(null, "re_1"));
+        assertThat(event(body("refund.created", byHand)).refundRef())
+                .isEqualTo(new ProviderEvent.RefundRef(null, "re_1"));
     }
 
     @ParameterizedTest

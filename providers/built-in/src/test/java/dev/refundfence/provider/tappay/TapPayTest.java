@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
-import dev.refundfence.provider.SendRequest;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeTapPay;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -20,11 +21,10 @@ import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.RefundedTotal.Capture;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendContext;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;
 import dev.refundfence.provider.testkit.TestAccount;
-import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeTapPay;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -70,14 +70,16 @@ class TapPayTest {
 
     @Test
     void a_refund_goes_out_in_dollars_and_is_read_back_in_minor_units() {
-        assertThat(account.sendRequest(PAYMENT, PAID).sentRequest()).isEqualTo("{\"rec_trade_id\":\"D1\",\"amount\":1500}");
+        assertThat(account.sendRequest(PAYMENT, PAID).sentRequest())
+                .isEqualTo("{\"rec_trade_id\":\"D1\",\"amount\":1500}");
 
         ProviderResult result = account.gateway().send(account.sendRequest(PAYMENT, TWENTY));
 
         assertThat(result.outcome()).isEqualTo(new Succeeded("DR0"));
         assertThat(result.reply().amount()).isEqualTo(TWENTY);
         assertThat(tapPay.moved(PAYMENT)).containsExactly(2_000L);
-        assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured()).isEqualTo(PAID);
+        assertThat(((PaymentRead.Described) account.read(PAYMENT, PAID)).captured())
+                .isEqualTo(PAID);
         assertThat(total().minor()).isEqualTo(2_000);
         assertThat(total().listed()).isEmpty();
     }

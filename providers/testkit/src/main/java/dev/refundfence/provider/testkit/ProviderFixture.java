@@ -1,15 +1,15 @@
 package dev.refundfence.provider.testkit;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +77,8 @@ public abstract class ProviderFixture {
 
     /** The query with which the payment is read before {@link #sendRequest} is sent. The refund is for the whole payment. */
     protected final PaymentQuery query() {
-        return new PaymentQuery(type().name(), account(), paymentId(), amount(), sendRequest().providerKey(), 0L, amount());
+        return new PaymentQuery(
+                type().name(), account(), paymentId(), amount(), sendRequest().providerKey(), 0L, amount());
     }
 
     /**

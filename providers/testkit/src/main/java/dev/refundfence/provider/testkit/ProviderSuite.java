@@ -1,14 +1,14 @@
 package dev.refundfence.provider.testkit;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
-import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
+import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderEvent;
@@ -27,8 +27,8 @@ import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
-import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
 import java.io.IOException;
@@ -102,7 +102,8 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void checkSettings() {
         assertThat(type().validate(settings(UNREACHABLE, LONG_TIMEOUT))).isEmpty();
-        assertThat(type().validate(new ProviderSettings(UNREACHABLE, account(), type().contract(), List.of(), Map.of())))
+        assertThat(type().validate(
+                                new ProviderSettings(UNREACHABLE, account(), type().contract(), List.of(), Map.of())))
                 .isNotEmpty();
     }
 
@@ -188,15 +189,16 @@ public abstract class ProviderSuite extends ProviderFixture {
 
     private void addLookUps(Map<String, Executable> cases, LookupWay way) {
         String name = "a look-up by " + way;
-        Call lookUp =
-                (gateway, send) -> gateway.lookUp(way == LookupWay.PROVIDER_ID ? rendered(gateway, refundId()) : send, way);
+        Call lookUp = (gateway, send) ->
+                gateway.lookUp(way == LookupWay.PROVIDER_ID ? rendered(gateway, refundId()) : send, way);
         addCalls(cases, name, lookUp, reported -> found(way, reported));
         if (way == LookupWay.PROVIDER_ID) {
             cases.put("any refund is found by its id, and by no other", this::checkFind);
         } else {
             cases.put(
                     name + " that finds nothing says so",
-                    () -> assertThat(exchange(lookUp, notFound(way), LONG_TIMEOUT).outcome())
+                    () -> assertThat(exchange(lookUp, notFound(way), LONG_TIMEOUT)
+                                    .outcome())
                             .isInstanceOf(NotFound.class));
         }
     }
@@ -237,7 +239,8 @@ public abstract class ProviderSuite extends ProviderFixture {
         });
         cases.put(name + " with a late reply is unknown", () -> {
             for (String part : List.of("", "HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{")) {
-                assertThat(exchange(call, hangingAfter(part), SHORT_TIMEOUT).outcome()).isEqualTo(new Unknown("read_timeout"));
+                assertThat(exchange(call, hangingAfter(part), SHORT_TIMEOUT).outcome())
+                        .isEqualTo(new Unknown("read_timeout"));
             }
         });
     }
@@ -245,7 +248,9 @@ public abstract class ProviderSuite extends ProviderFixture {
     private void checkUnreadablePayment() throws IOException {
         for (Reaction unreadable : unreadableReplies()) {
             try (RawServer server = new RawServer(sideReplies(), unreadable)) {
-                assertThat(gateway(server.address(), LONG_TIMEOUT).readPayment(query()).read())
+                assertThat(gateway(server.address(), LONG_TIMEOUT)
+                                .readPayment(query())
+                                .read())
                         .isInstanceOf(PaymentRead.NoAnswer.class);
             }
         }
@@ -262,7 +267,9 @@ public abstract class ProviderSuite extends ProviderFixture {
                 RawServer forRead = new RawServer(sideReplies(), replies)) {
             assertThat(gateway(forFind.address(), LONG_TIMEOUT).findPayment(paymentId()))
                     .isEqualTo(new ProviderGateway.FoundPayment(paymentId(), amount()));
-            assertThat(gateway(forRead.address(), LONG_TIMEOUT).readPayment(query()).read())
+            assertThat(gateway(forRead.address(), LONG_TIMEOUT)
+                            .readPayment(query())
+                            .read())
                     .isInstanceOfSatisfying(
                             PaymentRead.Described.class,
                             shown -> assertThat(shown.captured()).isEqualTo(amount()));
@@ -427,7 +434,8 @@ public abstract class ProviderSuite extends ProviderFixture {
     }
 
     private ProviderSettings settings(URI address, Duration readTimeout) {
-        ProviderContract contract = type().contract().with(new ProviderContract.HttpLimits(LONG_TIMEOUT, readTimeout, 1));
+        ProviderContract contract =
+                type().contract().with(new ProviderContract.HttpLimits(LONG_TIMEOUT, readTimeout, 1));
         return new ProviderSettings(
                 address, account(), contract, Stream.ofNullable(webhookSecret()).toList(), credentials());
     }

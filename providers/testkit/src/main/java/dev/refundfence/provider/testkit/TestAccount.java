@@ -1,11 +1,10 @@
 package dev.refundfence.provider.testkit;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.core.Caller;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -13,6 +12,7 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WebhookMessage;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

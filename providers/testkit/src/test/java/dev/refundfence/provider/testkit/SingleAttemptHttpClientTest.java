@@ -1,9 +1,9 @@
 package dev.refundfence.provider.testkit;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
-import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static dev.refundfence.provider.testkit.RawServer.closingAfter;
 import static dev.refundfence.provider.testkit.RawServer.closingWithoutReply;
+import static dev.refundfence.provider.testkit.RawServer.hangingAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -177,8 +177,7 @@ class SingleAttemptHttpClientTest {
             strings = {"HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\nhalf", "HTTP/1.1 20", "what is this\r\n\r\n"})
     void half_an_answer_is_no_answer(String half) throws Exception {
         try (RawServer server = new RawServer(closingAfter(half))) {
-            assertThat(call(client(LONG, LONG), server.address(), "POST"))
-                    .isEqualTo(new NoReply("connection_lost"));
+            assertThat(call(client(LONG, LONG), server.address(), "POST")).isEqualTo(new NoReply("connection_lost"));
             assertThat(server.requests()).hasSize(1);
         }
     }
@@ -187,8 +186,7 @@ class SingleAttemptHttpClientTest {
     void a_body_larger_than_any_honest_one_is_not_read() throws Exception {
         String large = "x".repeat(SingleAttemptHttpClient.MAX_BODY_BYTES + 1);
         try (RawServer server = new RawServer(answering(200, large))) {
-            assertThat(call(client(LONG, LONG), server.address(), "GET"))
-                    .isEqualTo(new NoReply("body_too_large"));
+            assertThat(call(client(LONG, LONG), server.address(), "GET")).isEqualTo(new NoReply("body_too_large"));
         }
     }
 
@@ -201,8 +199,7 @@ class SingleAttemptHttpClientTest {
             }
         };
         try (RawServer server = new RawServer(endless)) {
-            assertThat(call(client(LONG, LONG), server.address(), "GET"))
-                    .isEqualTo(new NoReply("body_too_large"));
+            assertThat(call(client(LONG, LONG), server.address(), "GET")).isEqualTo(new NoReply("body_too_large"));
         }
     }
 
