@@ -25,6 +25,7 @@
     <dependency><groupId>org.springdoc</groupId><artifactId>springdoc-openapi-starter-webmvc-api</artifactId><scope>runtime</scope></dependency>
     <!-- The OpenAPI model. -->
     <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations-jakarta</artifactId></dependency>
+    <dependency><groupId>io.swagger.core.v3</groupId><artifactId>swagger-models-jakarta</artifactId></dependency>
     <!-- JSON: request bodies read strictly, responses written and stored. -->
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>

@@ -240,7 +240,7 @@ public record Outflow(
         return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
     }
 
-    static boolean isBefore(@Nullable Instant time, Instant than) {
-        return time != null && time.isBefore(than);
+    static boolean isBefore(@Nullable Instant instant, Instant limit) {
+        return instant != null && instant.isBefore(limit);
     }
 }

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param id Its number.
  * @param caller The caller whose refunds these are.
  * @param name The file's name, as it was uploaded.
- * @param state One of {@code checking}, {@code checked}, {@code running}, {@code paused}, {@code finished} and
- *     {@code cancelled}.
+ * @param state One of checking, checked, running, paused, finished and cancelled.
  * @param pause Why it is paused: {@code operator}, {@code caller}, {@code early_failures}, {@code low_balance},
  *     {@code daily_limit} or {@code failover}.
  * @param note The detail of a pause or a cancel. A caller does not see what an operator wrote.

@@ -87,6 +87,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         }
     }
 
+    @SuppressWarnings("NullAway") // Spring Session treats an attribute that is converted to null as missing.
     DeskSessions(RequestPools pools, Bulkhead bulkhead, RefundsProperties properties) {
         this.bulkhead = bulkhead;
         // The setting is empty only if nobody can log in.

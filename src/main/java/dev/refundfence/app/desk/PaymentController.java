@@ -67,13 +67,11 @@ class PaymentController {
     ModelAndView show(
             @RequestParam String caller,
             @RequestParam String id,
-            @RequestParam(defaultValue = "") String after,
-            CurrentUser user) {
+            @RequestParam(defaultValue = "") String after) {
         return page(
                 subject(caller, id),
                 ListFilters.of(Map.of("after", after), List.of("after")).after(),
-                DecisionForm.EMPTY,
-                user);
+                DecisionForm.EMPTY);
     }
 
     @PostMapping("/desk/payment/decide")
@@ -92,12 +90,12 @@ class PaymentController {
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
         } catch (ProblemException refused) {
-            return DecisionForm.withRefusal(page(payment, null, form, user), refused, user);
+            return DecisionForm.withRefusal(page(payment, null, form), refused, user);
         }
     }
 
     private ModelAndView page(
-            Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, CurrentUser user) {
+            Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
         // Read before the details. If the payment changes in between, the form carries the older version and is
         // refused, so nobody decides on facts that the page did not show.
         ReviewState standing = resolutions.reviewState(payment);

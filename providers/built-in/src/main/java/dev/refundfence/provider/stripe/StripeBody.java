@@ -213,7 +213,7 @@ record StripeBody(Json json, String text) {
     @Nullable
     Boolean flag(String field) {
         String value = json.scalar(field);
-        return json.isString(field) || !value.matches("true|false") ? null : Boolean.valueOf(value);
+        return (json.isString(field) || !value.matches("true|false")) ? null : Boolean.valueOf(value);
     }
 
     /** This object as a dispute; null if it lacks its id or names no payment, as in a thin event. */
