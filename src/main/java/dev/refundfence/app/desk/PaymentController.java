@@ -65,9 +65,7 @@ class PaymentController {
 
     @GetMapping("/desk/payment")
     ModelAndView show(
-            @RequestParam String caller,
-            @RequestParam String id,
-            @RequestParam(defaultValue = "") String after) {
+            @RequestParam String caller, @RequestParam String id, @RequestParam(defaultValue = "") String after) {
         return page(
                 subject(caller, id),
                 ListFilters.of(Map.of("after", after), List.of("after")).after(),
@@ -94,8 +92,7 @@ class PaymentController {
         }
     }
 
-    private ModelAndView page(
-            Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
+    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
         // Read before the details. If the payment changes in between, the form carries the older version and is
         // refused, so nobody decides on facts that the page did not show.
         ReviewState standing = resolutions.reviewState(payment);

@@ -29,7 +29,7 @@ class RetentionIT {
     private static final Shop SHOP = Shop.at(STACK, CALLER);
 
     @AutoClose
-    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
+    final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
 
     @AfterEach
     void stopObserving() {
