@@ -35,26 +35,26 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * The Approvals pages, where a second operator approves or rejects refunds that are held before their first send. Each
- * approval is a proposal, which {@link ReviewService} decides like any other.
+ * The Approvals pages, where a second operator approves or rejects refunds that may not be sent to the provider without an approval. Such a
+ * refund is stored with a proposal to send it: a decision that takes effect only once {@link ReviewService} has approved it.
  */
 @Controller
 class ApprovalController {
 
-    private static final String LIST = "/desk/approvals";
+    private static final String LIST_PATH = "/desk/approvals";
     private static final int PAGE_SIZE = 50;
     private static final int MAX_OTHER_REFUNDS = 10;
 
-    private final ReviewService service;
-    private final WorkList work;
+    private final ReviewService reviewService;
+    private final WorkList workList;
     private final RefundQueries refunds;
     private final Payments payments;
     private final Resolutions resolutions;
 
     ApprovalController(
-            ReviewService service, WorkList work, RefundQueries refunds, Payments payments, Resolutions resolutions) {
-        this.service = service;
-        this.work = work;
+            ReviewService reviewService, WorkList workList, RefundQueries refunds, Payments payments, Resolutions resolutions) {
+        this.reviewService = reviewService;
+        this.workList = workList;
         this.refunds = refunds;
         this.payments = payments;
         this.resolutions = resolutions;
@@ -64,8 +64,8 @@ class ApprovalController {
      * A refund that awaits its approval.
      *
      * @param reason the requester's free text; null if none
-     * @param requestedBy the operator who requested the refund; null if its caller did
-     * @param other the payment's other refunds and outside money, of which the approver is warned
+     * @param requestedBy the operator who requested the refund; null if a calling service did
+     * @param other the payment's other refunds, ours and those made elsewhere. The approver is warned that they may cover the same thing
      */
     record HeldRefund(
             RefundDetails.Refund refund,
@@ -76,8 +76,8 @@ class ApprovalController {
             ShownProposal seen) {}
 
     /**
-     * The proposal that a page has shown. The form sends it back, and the approval is refused if the proposal's effect
-     * has changed since.
+     * The proposal to send a refund, as a page has shown it. {@code effect} identifies what an approval would do. The form sends it back,
+     * and the approval is refused if the effect has changed since.
      */
     record ShownProposal(String caller, String key, long proposal, String effect) {
 
@@ -94,16 +94,16 @@ class ApprovalController {
         }
     }
 
-    @GetMapping(LIST)
+    @GetMapping(LIST_PATH)
     String list(@RequestParam Map<String, String> given, CurrentUser user, Model model) {
         ListFilters query = ListFilters.of(given, List.of("after"));
-        List<OpenReview> found = work.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
+        List<OpenReview> found = workList.decidable(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
         List<HeldRefund> waiting = found.stream()
                 .limit(PAGE_SIZE)
-                .flatMap(item -> Stream.ofNullable(waiting(RefundViews.key(item.caller(), Labels.itemName(item)))))
+                .flatMap(item -> Stream.ofNullable(findHeldRefund(RefundViews.key(item.caller(), Labels.itemName(item)))))
                 .toList();
         List<HeldRefund> ofOthers =
-                waiting.stream().filter(refund -> !isOwn(refund, user)).toList();
+                waiting.stream().filter(refund -> !isRequestedBy(refund, user)).toList();
         List<HeldRefund> withoutWarning = ofOthers.stream()
                 .filter(refund -> refund.other().equals(OtherMoney.NONE))
                 .toList();
@@ -120,7 +120,7 @@ class ApprovalController {
             OpenReview last = found.get(PAGE_SIZE - 1);
             model.addAttribute(
                     "later",
-                    query.after(new PageCursor(last.since(), last.id())).toUrl(LIST));
+                    query.after(new PageCursor(last.since(), last.id())).toUrl(LIST_PATH));
         }
         return "approvals";
     }
@@ -133,13 +133,13 @@ class ApprovalController {
             Model model,
             RedirectAttributes redirect) {
         RefundKey refund = RefundViews.key(caller, key);
-        HeldRefund waiting = waiting(refund);
+        HeldRefund waiting = findHeldRefund(refund);
         if (waiting == null) {
             Notice.flashRefusal(redirect, message("approvals.not_waiting"));
             return "redirect:" + user.refundLink(caller, key);
         }
         model.addAttribute("it", waiting)
-                .addAttribute("own", isOwn(waiting, user))
+                .addAttribute("own", isRequestedBy(waiting, user))
                 .addAttribute(
                         "earlier",
                         refunds
@@ -155,13 +155,13 @@ class ApprovalController {
     }
 
     /** Null unless the refund is held for an approval. */
-    private @Nullable HeldRefund waiting(RefundKey key) {
-        // Read before the details. If the refund changes in between, the form carries the older effect and is refused,
-        // so nobody approves facts that the page did not show.
-        ReviewState standing = resolutions.reviewState(new Subject.OfRefund(key));
+    private @Nullable HeldRefund findHeldRefund(RefundKey key) {
+        // Read before the details. If the refund changes in between, the form identifies its older state and is refused, so nobody approves
+        // facts that the page did not show.
+        ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
         RefundDetails details = refunds.details(key);
-        if (standing == null
-                || standing.proposal() == null
+        if (reviewState == null
+                || reviewState.proposal() == null
                 || details == null
                 || !HoldReason.APPROVAL.word().equals(details.hold())) {
             return null;
@@ -172,27 +172,27 @@ class ApprovalController {
                 Objects.requireNonNull(refunds.find(key)).extras().reason(),
                 details.requestedBy(),
                 payments.find(key.caller(), refund.paymentId()).orElseThrow(),
-                standing.otherMoney(),
+                reviewState.otherMoney(),
                 new ShownProposal(
                         refund.caller(),
                         refund.operationKey(),
-                        standing.proposal(),
-                        Objects.requireNonNull(standing.effect())));
+                        reviewState.proposal(),
+                        Objects.requireNonNull(reviewState.effect())));
     }
 
-    @PostMapping(LIST + "/approve")
+    @PostMapping(LIST_PATH + "/approve")
     String approve(HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
-        return decide(form, true, user, redirect, seen -> service.approve(seen.proposal(), seen.effect(), user.name()));
+        return decideSelected(form, true, user, redirect, seen -> reviewService.approve(seen.proposal(), seen.effect(), user.name()));
     }
 
-    @PostMapping(LIST + "/reject")
+    @PostMapping(LIST_PATH + "/reject")
     String reject(@RequestParam String reason, HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
-        return decide(
-                form, false, user, redirect, seen -> service.reject(seen.proposal(), reason.strip(), user.name()));
+        return decideSelected(
+                form, false, user, redirect, seen -> reviewService.reject(seen.proposal(), reason.strip(), user.name()));
     }
 
     /** Approves or rejects the selected refunds. Each is decided by itself, so one refusal does not stop the others. */
-    private static String decide(
+    private static String decideSelected(
             HttpServletRequest form,
             boolean approves,
             CurrentUser user,
@@ -203,15 +203,15 @@ class ApprovalController {
         if (chosen.length == 0 || chosen.length > PAGE_SIZE) {
             Notice.flashRefusal(
                     redirect, message(approves ? "approvals.tick_to_approve" : "approvals.tick_to_reject", PAGE_SIZE));
-            return "redirect:" + LIST;
+            return "redirect:" + LIST_PATH;
         }
         List<Message> refusals = new ArrayList<>();
-        String next = LIST;
+        String next = LIST_PATH;
         for (String refund : chosen) {
             ShownProposal seen = ShownProposal.read(refund);
             try {
 
-                next = form.getParameter("alone") == null ? LIST : user.refundLink(seen.caller(), seen.key());
+                next = form.getParameter("alone") == null ? LIST_PATH : user.refundLink(seen.caller(), seen.key());
                 decision.accept(seen);
             } catch (ProblemException refused) {
                 String which = message(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
@@ -227,7 +227,7 @@ class ApprovalController {
         return "redirect:" + next;
     }
 
-    private static boolean isOwn(HeldRefund refund, CurrentUser user) {
+    private static boolean isRequestedBy(HeldRefund refund, CurrentUser user) {
         return user.name().equalsIgnoreCase(refund.requestedBy());
     }
 }

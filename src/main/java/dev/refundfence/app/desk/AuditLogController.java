@@ -23,7 +23,7 @@ class AuditLogController {
     private static final String PATH = "/desk/audit";
     private static final int PAGE_SIZE = 40;
     private static final int EXPORT_PAGE_SIZE = 1_000;
-    private static final List<String> FILTERS = List.of("who", "action", "key", "from", "to", "zone", "after");
+    private static final List<String> FILTER_NAMES = List.of("who", "action", "key", "from", "to", "zone", "after");
     private static final List<String> COLUMNS = List.of(
             "at",
             "operator",
@@ -42,12 +42,12 @@ class AuditLogController {
             .toList();
 
     private final AuditLog log;
-    private final CsvExports downloads;
+    private final CsvExports exports;
     private final List<String> operators;
 
-    AuditLogController(AuditLog log, CsvExports downloads, RefundsProperties properties) {
+    AuditLogController(AuditLog log, CsvExports exports, RefundsProperties properties) {
         this.log = log;
-        this.downloads = downloads;
+        this.exports = exports;
         this.operators = properties.operators().stream()
                 .map(operator -> operator.recordedName())
                 .distinct()
@@ -57,7 +57,7 @@ class AuditLogController {
 
     @GetMapping(PATH)
     String list(@RequestParam Map<String, String> parameters, CurrentUser user, Model model) {
-        ListFilters given = ListFilters.of(parameters, FILTERS);
+        ListFilters given = ListFilters.of(parameters, FILTER_NAMES);
         DayRange days = DayRange.of(given, user.zone());
         ListFilters query = days.applyTo(given).with("after", "");
         // One extra entry shows whether another page follows.
@@ -80,19 +80,19 @@ class AuditLogController {
     @GetMapping(PATH + ".csv")
     void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
-        ListFilters query = ListFilters.of(parameters, FILTERS);
+        ListFilters query = ListFilters.of(parameters, FILTER_NAMES);
         DayRange days = DayRange.of(query, user.zone());
         AuditLog.Filter filter = filter(query, days);
-        downloads.export(user, "audit-log", query, response, COLUMNS, csv -> {
+        exports.export(user, "audit-log", query, response, COLUMNS, csv -> {
             List<Entry> batch = log.page(filter, null, EXPORT_PAGE_SIZE);
             while (!batch.isEmpty()) {
-                batch.forEach(entry -> write(csv, entry, days.zone()));
+                batch.forEach(entry -> writeRow(csv, entry, days.zone()));
                 batch = log.page(filter, batch.getLast().cursor(), EXPORT_PAGE_SIZE);
             }
         });
     }
 
-    private static void write(CsvWriter csv, Entry entry, ZoneId zone) {
+    private static void writeRow(CsvWriter csv, Entry entry, ZoneId zone) {
         csv.row(
                 CsvExports.time(entry.at(), zone),
                 entry.operator(),

@@ -44,9 +44,9 @@ record BatchChart(
         List<BarPart> parts = new ArrayList<>();
         double start = 0;
         for (Outcome outcome : BAR_ORDER) {
-            double width = 100.0 * lines(outcome) / progress.batch().lines();
+            double width = 100.0 * lineCount(outcome) / progress.batch().lines();
             if (width > 0) {
-                parts.add(new BarPart("line_outcome." + outcome.word(), outcome.word(), lines(outcome), start, width));
+                parts.add(new BarPart("line_outcome." + outcome.word(), outcome.word(), lineCount(outcome), start, width));
             }
             start += width;
         }
@@ -54,29 +54,29 @@ record BatchChart(
     }
 
     public int paid() {
-        return lines(Outcome.PAID);
+        return lineCount(Outcome.PAID);
     }
 
     public int refused() {
-        return lines(Outcome.REFUSED);
+        return lineCount(Outcome.REFUSED);
     }
 
-    /** The lines that were neither refused nor skipped. */
+    /** The number of lines that are to be paid: all except the refused and the skipped ones. */
     public int payable() {
-        return progress.batch().lines() - refused() - lines(Outcome.SKIPPED);
+        return progress.batch().lines() - refused() - lineCount(Outcome.SKIPPED);
     }
 
-    /** The payable lines that have ended without a payment. */
+    /** The number of lines whose refund has failed or was cancelled. */
     public int unpaid() {
-        return lines(Outcome.FAILED) + lines(Outcome.CANCELLED);
+        return lineCount(Outcome.FAILED) + lineCount(Outcome.CANCELLED);
     }
 
-    /** The payable lines that have not ended. */
+    /** The number of lines whose refund is still waiting or needs an operator. */
     public int open() {
         return payable() - paid() - unpaid();
     }
 
-    private int lines(Outcome outcome) {
+    private int lineCount(Outcome outcome) {
         return progress.lines().getOrDefault(outcome, 0);
     }
 
@@ -90,22 +90,22 @@ record BatchChart(
 
     /** The points of the SVG polygon under the curve of paid refunds. */
     public String paidArea() {
-        return area(ChartPoint::paid);
+        return polygonUnder(ChartPoint::paid);
     }
 
     /** The points of the SVG polygon under the curve of all ended refunds. The paid area is drawn over it. */
     public String endedArea() {
-        return area(point -> point.paid() + point.unpaid());
+        return polygonUnder(point -> point.paid() + point.unpaid());
     }
 
     /** The points of the SVG line from now to the expected end, when all waiting lines will have ended. */
     public String forecast() {
         ChartPoint now = points.getLast();
         int ended = now.paid() + now.unpaid();
-        return svgPoint(now.at(), ended) + " " + svgPoint(end(), ended + lines(Outcome.WAITING));
+        return svgPoint(now.at(), ended) + " " + svgPoint(end(), ended + lineCount(Outcome.WAITING));
     }
 
-    private String area(ToIntFunction<ChartPoint> lines) {
+    private String polygonUnder(ToIntFunction<ChartPoint> lines) {
         return points.stream()
                         .map(point -> svgPoint(point.at(), lines.applyAsInt(point)))
                         .collect(Collectors.joining(" "))
@@ -116,11 +116,11 @@ record BatchChart(
         return String.format(
                 Locale.ROOT,
                 "%.2f,%.2f",
-                WIDTH * millisUntil(at) / Math.max(1, millisUntil(end())),
+                WIDTH * millisFromStartTo(at) / Math.max(1, millisFromStartTo(end())),
                 HEIGHT - HEIGHT * lines / Math.max(1, payable()));
     }
 
-    private long millisUntil(Instant time) {
+    private long millisFromStartTo(Instant time) {
         return Duration.between(start(), time).toMillis();
     }
 }

@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Uploads a file of refunds as a batch, and downloads its result. Neither is held in memory. */
+/** Uploads a file of refunds as a batch, and downloads the batch's results as CSV. Both files are streamed, not held in memory. */
 @Controller
 class BatchFileController {
 
@@ -33,13 +33,13 @@ class BatchFileController {
 
     private final BatchFileService files;
     private final Batches batches;
-    private final CsvExports downloads;
+    private final CsvExports exports;
     private final Set<String> callers;
 
-    BatchFileController(BatchFileService files, Batches batches, CsvExports downloads, RefundsProperties properties) {
+    BatchFileController(BatchFileService files, Batches batches, CsvExports exports, RefundsProperties properties) {
         this.files = files;
         this.batches = batches;
-        this.downloads = downloads;
+        this.exports = exports;
         this.callers = new TreeSet<>(properties.callers().keySet());
     }
 
@@ -79,11 +79,11 @@ class BatchFileController {
     }
 
     @GetMapping("/desk/batch.csv")
-    void result(@RequestParam long id, CurrentUser user, HttpServletResponse response) throws IOException {
+    void downloadResult(@RequestParam long id, CurrentUser user, HttpServletResponse response) throws IOException {
         Batch batch = batches.find(id)
                 .filter(BatchFileService::hasResult)
                 .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("batch.no_result"));
-        downloads.export(
+        exports.export(
                 user, "batch-" + id, new ListFilters(Map.of()), response, bytes -> files.writeResult(batch, bytes));
     }
 }

@@ -38,25 +38,25 @@ class BatchPagesController {
     private static final int PREVIEWED_LINES = 10;
     private static final int PLOT_STEPS = 80;
 
-    // Counting a batch's lines takes longer the more it has, so the page of a large one asks less often.
+    // Counting a batch's lines takes longer the more it has, so the page of a large batch polls less often.
     private static final int MIN_POLL_SECONDS = 2;
     private static final int LINES_PER_POLL_SECOND = 50_000;
 
     private final Batches batches;
     private final BatchReports reports;
     private final ProviderService providers;
-    private final ProviderControls controls;
+    private final ProviderControls providerControls;
 
-    BatchPagesController(Batches batches, BatchReports reports, ProviderService providers, ProviderControls controls) {
-        this.controls = controls;
+    BatchPagesController(Batches batches, BatchReports reports, ProviderService providers, ProviderControls providerControls) {
+        this.providerControls = providerControls;
         this.batches = batches;
         this.reports = reports;
         this.providers = providers;
     }
 
     /**
-     * A batch's refunds that need an operator for the same cause. {@code form} is the address of the page that decides
-     * them together; null if the user has none.
+     * A batch's refunds that need an operator for the same cause. {@code form} is the address of the page that decides them together; null
+     * if there is no such page, or the user lacks the role for it.
      */
     record Group(String cause, int count, @Nullable String form) {
 
@@ -86,9 +86,9 @@ class BatchPagesController {
     ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
         Batch batch = find(id);
         if (batch.digest() != null && batch.startedAt() == null) {
-            return preview(reports.preview(id));
+            return previewPage(reports.preview(id));
         }
-        ModelAndView page = progress("batch", batch, user);
+        ModelAndView page = progressPage("batch", batch, user);
         if (batch.endedAt() == null && !still) {
             page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stateToken(batch))
                     .addObject("every", MIN_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);
@@ -107,14 +107,14 @@ class BatchPagesController {
         if (!stateToken(batch).equals(seen)) {
             response.setHeader("HX-Refresh", "true");
         }
-        return progress("batch-parts :: live", batch, user);
+        return progressPage("batch-parts :: live", batch, user);
     }
 
     private static String stateToken(Batch batch) {
         return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null);
     }
 
-    private ModelAndView progress(String view, Batch batch, CurrentUser user) {
+    private ModelAndView progressPage(String view, Batch batch, CurrentUser user) {
         ModelAndView page = new ModelAndView(view, "batch", batch);
         if (batch.startedAt() == null) {
             return page;
@@ -125,7 +125,7 @@ class BatchPagesController {
                 .map(Total::provider)
                 .distinct()
                 .filter(provider -> batch.state() == Batch.State.RUNNING
-                        && controls.get(provider).sendsPaused())
+                        && providerControls.get(provider).sendsPaused())
                 .toList();
         Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
         return page.addObject("chart", new BatchChart(progress, reports.series(batch.id(), PLOT_STEPS), expectedEnd))
@@ -138,7 +138,7 @@ class BatchPagesController {
                                 .toList());
     }
 
-    private ModelAndView preview(Preview preview) {
+    private ModelAndView previewPage(Preview preview) {
         long id = preview.batch().id();
         return new ModelAndView("batch-preview", "batch", preview.batch())
                 .addObject("totals", preview.totals())
@@ -158,7 +158,7 @@ class BatchPagesController {
     }
 
     @GetMapping("/desk/batch/lines")
-    String lines(
+    String listLines(
             @RequestParam long id,
             @RequestParam @Nullable LineVerdict verdict,
             @RequestParam(defaultValue = "0") int after,
@@ -175,7 +175,7 @@ class BatchPagesController {
         return "batch-lines";
     }
 
-    /** {@code repeatsMeant} is the checkbox by which the approver confirms lines that look like a repeated run. */
+    /** {@code repeatsMeant} is the approver's checkbox that confirms lines whose payment already has a refund of the same amount. */
     @PostMapping("/desk/batch/approve")
     String approve(
             @RequestParam long id,
@@ -199,8 +199,8 @@ class BatchPagesController {
     }
 
     /**
-     * {@code seen} is the start of the pause that the page showed. A later pause is not lifted, because the user has
-     * not seen its cause.
+     * {@code seen} is when the pause that the page showed began. If the batch was paused again since, it stays paused, because the user has
+     * not seen the new cause.
      */
     @PostMapping("/desk/batch/resume")
     String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
@@ -229,7 +229,7 @@ class BatchPagesController {
 
     @GetMapping("/desk/batch/cancel")
     ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
-        return progress("batch-cancel", find(id), user);
+        return progressPage("batch-cancel", find(id), user);
     }
 
     /**
@@ -251,7 +251,9 @@ class BatchPagesController {
         return showResult(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
     }
 
-    /** Shows a refusal or else the message {@code done}, if there is one, and returns to the batch's page. */
+    /**
+     * Returns to the batch's page, which shows the refusal if {@code answer} is one, and otherwise the message {@code done}, if not null.
+     */
     private static String showResult(long id, Answer answer, @Nullable String done, RedirectAttributes redirect) {
         if (answer instanceof Answer.Refused refused) {
             Notice.flashRefusal(redirect, message("obstacle." + refused.reason().word()));

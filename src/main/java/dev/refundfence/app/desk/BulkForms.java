@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.HtmlUtils;
 
-/** Builds the forms in which an operator decides many inbox entries of one cause together. Thread-safe. */
+/**
+ * Builds the forms in which an operator decides many inbox entries together. The entries have the same cause, which is the reason why they
+ * wait for an operator. Thread-safe.
+ */
 @Component
 final class BulkForms {
 
@@ -44,7 +47,7 @@ final class BulkForms {
 
     static final int MAX_ROWS = 100;
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
-    private static final int MAX_ROWS_BYTES = 130_000;
+    private static final int MAX_HTML_BYTES = 130_000;
 
     private static final Set<String> CAUSES_WITH_A_PROVIDER_REFUND = Set.of(
             ReviewReason.AMOUNT_MISMATCH.word(),
@@ -52,16 +55,16 @@ final class BulkForms {
             ReviewReason.AMBIGUOUS_LOOKUP.word(),
             ReviewReason.PENDING_TOO_LONG.word());
 
-    private final WorkList work;
+    private final WorkList workList;
     private final RefundViews views;
     private final Reviews reviews;
     private final UndeliveredEvents events;
     private final BatchReports batches;
 
-    BulkForms(WorkList work, RefundViews views, Reviews reviews, UndeliveredEvents events, BatchReports batches) {
+    BulkForms(WorkList workList, RefundViews views, Reviews reviews, UndeliveredEvents events, BatchReports batches) {
         this.batches = batches;
         this.views = views;
-        this.work = work;
+        this.workList = workList;
         this.reviews = reviews;
         this.events = events;
     }
@@ -69,8 +72,8 @@ final class BulkForms {
     /**
      * A list of entries with checkboxes, and the decision to apply to them.
      *
-     * @param kind {@code decide}, {@code approve}, or the cause whose entries the form clears
-     * @param choices the resolutions on offer; empty unless the kind is {@code decide}
+     * @param kind {@code decide}, {@code approve}, or the cause (such as {@code returned}) whose entries the form removes from the inbox
+     * @param choices the decisions that the operator can choose from; empty unless the kind is {@code decide}
      * @param isFull whether the list is cut off, so that more entries may wait
      */
     record BulkForm(String kind, List<Row> rows, List<Choice> choices, boolean isFull) {
@@ -88,7 +91,7 @@ final class BulkForms {
             int bytes = 0;
             for (int i = 0; i < rows.size(); i++) {
                 bytes += rows.get(i).bytes();
-                if (bytes > MAX_ROWS_BYTES) {
+                if (bytes > MAX_HTML_BYTES) {
                     return rows.subList(0, i);
                 }
             }
@@ -146,29 +149,29 @@ final class BulkForms {
         return switch (cause) {
             case OpenReview.PROPOSED -> user.hasRole("approver");
             case WaitingRefunds.RETURNED, ORPHANS, EVENTS -> user.hasRole("reviewer") || user.hasRole("approver");
-            default -> user.hasRole("reviewer") && isReview(cause);
+            default -> user.hasRole("reviewer") && isReviewReason(cause);
         };
     }
 
-    /** Builds the form for a cause. {@code batch} limits a form of reviews to one batch's refunds; null for all. */
+    /** Builds the form for a cause. {@code batch} limits refunds in manual review to those of one batch; null for no such limit. */
     BulkForm forCause(String cause, @Nullable Long batch, CurrentUser user) {
         return switch (cause) {
-            case OpenReview.PROPOSED -> new BulkForm("approve", proposals(user), List.of());
-            case WaitingRefunds.RETURNED -> new BulkForm(cause, returns(user), List.of());
-            case ORPHANS -> new BulkForm(cause, orphans(), List.of());
-            case EVENTS -> new BulkForm(cause, deadEvents(user), List.of());
-            default -> decisions(cause, batch, user);
+            case OpenReview.PROPOSED -> new BulkForm("approve", awaitingApprovalRows(user), List.of());
+            case WaitingRefunds.RETURNED -> new BulkForm(cause, returnedRefundRows(user), List.of());
+            case ORPHANS -> new BulkForm(cause, unmatchedReportRows(), List.of());
+            case EVENTS -> new BulkForm(cause, undeliveredEventRows(user), List.of());
+            default -> decisionForm(cause, batch, user);
         };
     }
 
-    private List<Row> returns(CurrentUser user) {
-        return items(WaitingRefunds.RETURNED).stream()
+    private List<Row> returnedRefundRows(CurrentUser user) {
+        return inboxEntries(WaitingRefunds.RETURNED).stream()
                 .map(item ->
                         row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), "", user))
                 .toList();
     }
 
-    private List<Row> deadEvents(CurrentUser user) {
+    private List<Row> undeliveredEventRows(CurrentUser user) {
         return events.dead(null, MAX_ROWS).stream()
                 .map(event -> new Row(
                         event.eventId(),
@@ -180,37 +183,37 @@ final class BulkForms {
                 .toList();
     }
 
-    // Only reviews of refunds are decided together. A case about a payment's money has facts of its own, so it is
-    // decided on its page. transfer_unapproved is the name of both a case and a review.
-    private static boolean isReview(String cause) {
+    // Only refunds in manual review are decided together. A question about a payment's money (a case) has facts of its own, so it is
+    // decided on the payment's page. transfer_unapproved is excluded, because it names both a review reason and a case reason.
+    private static boolean isReviewReason(String cause) {
         return !cause.equals(CaseReason.TRANSFER_UNAPPROVED.word())
                 && Stream.of(ReviewReason.values())
                         .anyMatch(reason -> reason.word().equals(cause));
     }
 
-    private BulkForm decisions(String cause, @Nullable Long batch, CurrentUser user) {
-        if (!isReview(cause)) {
+    private BulkForm decisionForm(String cause, @Nullable Long batch, CurrentUser user) {
+        if (!isReviewReason(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
-        Map<Subject, ReviewState> standings = new HashMap<>();
-        items(cause, batch)
-                .forEach(item -> standings.put(
+        Map<Subject, ReviewState> reviewStates = new HashMap<>();
+        inboxEntries(cause, batch)
+                .forEach(item -> reviewStates.put(
                         item.subject(), views.standing(RefundViews.key(item.caller(), Labels.itemName(item)))));
         // The rows are read again after their versions. If a refund changes in between, its row carries the older
         // version and is refused, so nobody decides on facts that the page did not show.
-        List<OpenReview> items = items(cause, batch).stream()
-                .filter(item -> standings.containsKey(item.subject()))
+        List<OpenReview> items = inboxEntries(cause, batch).stream()
+                .filter(item -> reviewStates.containsKey(item.subject()))
                 .toList();
         List<Row> rows = new ArrayList<>();
         Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
         for (OpenReview item : items) {
-            ReviewState standing = Objects.requireNonNull(standings.get(item.subject()));
-            standing.offered().forEach(choice -> offered.add(choice.resolution()));
+            ReviewState reviewState = Objects.requireNonNull(reviewStates.get(item.subject()));
+            reviewState.offered().forEach(choice -> offered.add(choice.resolution()));
             rows.add(row(
-                    item.caller() + "/" + item.operationKey() + "/" + standing.version(),
+                    item.caller() + "/" + item.operationKey() + "/" + reviewState.version(),
                     item,
                     item.caller() + " · " + Labels.provider(item.provider()),
-                    standing.disputed() ? message("many.disputed") : otherMoneyWarning(standing),
+                    reviewState.disputed() ? message("many.disputed") : otherRefundsWarning(reviewState),
                     user));
         }
         List<Choice> choices = offered.stream()
@@ -220,9 +223,9 @@ final class BulkForms {
         return new BulkForm("decide", rows, choices);
     }
 
-    private List<Row> proposals(CurrentUser user) {
+    private List<Row> awaitingApprovalRows(CurrentUser user) {
         Map<Long, OpenReview> items = new HashMap<>();
-        items(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
+        inboxEntries(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             boolean needsOwnPage =
@@ -244,26 +247,26 @@ final class BulkForms {
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            rows.add(row(value, item, detail, needsOwnPage ? message("many.open_to_approve") : warning(item), user));
+            rows.add(row(value, item, detail, needsOwnPage ? message("many.open_to_approve") : approverWarning(item), user));
         }
         return rows;
     }
 
-    private String warning(OpenReview item) {
+    private String approverWarning(OpenReview item) {
         if (CAUSES_WITH_A_PROVIDER_REFUND.contains(item.reason())) {
             return message("many.provider_shows");
         }
-        // An entry about a payment, not a refund, always involves other money, so it always gets the warning.
+        // An entry about a whole payment always concerns money that has already left that payment, so it always gets the warning.
         return item.subject() instanceof Subject.OfRefund(RefundKey key)
-                ? otherMoneyWarning(views.standing(key))
+                ? otherRefundsWarning(views.standing(key))
                 : message("many.other_refunds");
     }
 
-    private static String otherMoneyWarning(ReviewState standing) {
-        return standing.otherMoney().equals(OtherMoney.NONE) ? "" : message("many.other_refunds");
+    private static String otherRefundsWarning(ReviewState reviewState) {
+        return reviewState.otherMoney().equals(OtherMoney.NONE) ? "" : message("many.other_refunds");
     }
 
-    private List<Row> orphans() {
+    private List<Row> unmatchedReportRows() {
         return reviews.recentOrphans(MAX_ROWS).stream()
                 .map(orphan -> new Row(
                         "" + orphan.id(),
@@ -277,19 +280,19 @@ final class BulkForms {
                 .toList();
     }
 
-    private List<OpenReview> items(String cause) {
-        return work.page(cause, WorkList.SortOrder.AGE, 0, MAX_ROWS);
+    private List<OpenReview> inboxEntries(String cause) {
+        return workList.page(cause, WorkList.SortOrder.AGE, 0, MAX_ROWS);
     }
 
-    // The filter drops a batch's refunds whose decision awaits approval. They are still in review, but the inbox lists
-    // them under the cause "proposed".
-    private List<OpenReview> items(String cause, @Nullable Long batch) {
+    // The filter drops those of a batch's refunds for which a decision already awaits a second operator's approval. They are still in
+    // review, but the inbox lists them under the cause "proposed".
+    private List<OpenReview> inboxEntries(String cause, @Nullable Long batch) {
         return batch == null
-                ? items(cause)
+                ? inboxEntries(cause)
                 : batches
                         .openRefundsByCause(batch, WaitingRefunds.REVIEW_PREFIX + cause, WaitingRefunds.MAX_PER_GROUP)
                         .stream()
-                        .flatMap(key -> Stream.ofNullable(work.find(key)))
+                        .flatMap(key -> Stream.ofNullable(workList.find(key)))
                         .filter(item -> item.cause().equals(cause))
                         .limit(MAX_ROWS)
                         .toList();

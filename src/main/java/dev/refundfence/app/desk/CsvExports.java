@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 @Component
 class CsvExports {
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx", Locale.ROOT);
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxxx", Locale.ROOT);
 
     private final OperatorActions actions;
 
@@ -53,7 +53,7 @@ class CsvExports {
 
     /** ISO 8601 with the zone's offset; null stays null. */
     static @Nullable String time(@Nullable Instant time, ZoneId zone) {
-        return time == null ? null : TIME.format(time.atZone(zone));
+        return time == null ? null : TIME_FORMAT.format(time.atZone(zone));
     }
 
     /** In major units, with a decimal point; null stays null. */

@@ -34,8 +34,8 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
     /** The name of the request attribute that holds the user. Templates see it as a variable. */
     static final String ATTRIBUTE = "user";
 
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ENGLISH);
-    private static final DateTimeFormatter UTC = DateTimeFormatter.ofPattern(
+    private static final DateTimeFormatter TIME_OF_DAY = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ENGLISH);
+    private static final DateTimeFormatter UTC_FORMAT = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
 
@@ -47,7 +47,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return !name.isEmpty();
     }
 
-    /** Whether the operator may see only some callers, and so no page about the whole installation. */
+    /** Whether the operator may see only some calling services' refunds. Pages about the whole installation are then closed to them. */
     public boolean isLimited() {
         return CallerAccessInterceptor.isLimited();
     }
@@ -98,7 +98,7 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
         return String.format(Locale.UK, "%,d", number);
     }
 
-    /** Formats a count whose query stopped counting at {@code most}, such as {@code 1,000+}. */
+    /** Formats a count from a query that stops counting at {@code most}. A count that has reached it gets a plus sign: {@code 1,000+}. */
     public String count(long number, long most) {
         return number < most ? count(number) : count(number) + "+";
     }
@@ -117,11 +117,11 @@ record CurrentUser(String name, List<String> roles, ZoneId zone, Instant now) {
     }
 
     public String timeOfDay(Instant time) {
-        return CLOCK.format(time.atZone(zone));
+        return TIME_OF_DAY.format(time.atZone(zone));
     }
 
     public String utc(Instant time) {
-        return UTC.format(time);
+        return UTC_FORMAT.format(time);
     }
 
     /** Formats a duration in its largest useful unit: {@code 40 s}, {@code 5 min}, {@code 30 h}, {@code 3 days}. */

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 record DayRange(@Nullable LocalDate from, @Nullable LocalDate to, ZoneId zone) {
 
     /** Reads the filters {@code from}, {@code to} and {@code zone}. Days in the wrong order are swapped. */
-    static DayRange of(ListFilters query, ZoneId usual) {
-        LocalDate from = day(query, "from");
-        LocalDate to = day(query, "to");
-        ZoneId zone = Objects.requireNonNullElse(query.parse("zone", ZoneId::of, "filter.zone"), usual);
+    static DayRange of(ListFilters query, ZoneId defaultZone) {
+        LocalDate from = parseDay(query, "from");
+        LocalDate to = parseDay(query, "to");
+        ZoneId zone = Objects.requireNonNullElse(query.parse("zone", ZoneId::of, "filter.zone"), defaultZone);
         return from != null && to != null && from.isAfter(to)
                 ? new DayRange(to, from, zone)
                 : new DayRange(from, to, zone);
     }
 
-    private static @Nullable LocalDate day(ListFilters query, String name) {
+    private static @Nullable LocalDate parseDay(ListFilters query, String name) {
         return query.parse(name, text -> text.matches("[12]\\d{3}-.*") ? LocalDate.parse(text) : null, "filter.day");
     }
 

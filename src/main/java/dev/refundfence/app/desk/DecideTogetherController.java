@@ -41,21 +41,21 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * Applies one decision to many inbox entries of the same cause. Each refund has its own transaction and its own version
- * check, so a refusal does not stop the others.
+ * Applies one decision to many inbox entries that wait for the same reason. Each refund is decided in its own transaction, and is refused
+ * if it has changed since the form was shown. One refusal does not stop the others.
  */
 @Controller
 class DecideTogetherController {
 
     private static final Logger LOG = LoggerFactory.getLogger(DecideTogetherController.class);
 
-    private static final Pattern REFUND = Pattern.compile("([^/]{1,64})/([^/]{1,128})/([^/]{1,64})");
-    private static final Pattern PROPOSAL = Pattern.compile("(\\d{1,18})/(.+)");
+    private static final Pattern CALLER_KEY_VERSION = Pattern.compile("([^/]{1,64})/([^/]{1,128})/([^/]{1,64})");
+    private static final Pattern PROPOSAL_ID_EFFECT = Pattern.compile("(\\d{1,18})/(.+)");
     private static final Pattern ID = Pattern.compile("\\d{1,18}");
 
     private final BulkForms forms;
     private final RefundViews views;
-    private final WorkList work;
+    private final WorkList workList;
     private final Reviews reviews;
     private final ReviewService service;
     private final UndeliveredEvents events;
@@ -63,13 +63,13 @@ class DecideTogetherController {
     DecideTogetherController(
             BulkForms forms,
             RefundViews views,
-            WorkList work,
+            WorkList workList,
             Reviews reviews,
             ReviewService service,
             UndeliveredEvents events) {
         this.forms = forms;
         this.views = views;
-        this.work = work;
+        this.workList = workList;
         this.reviews = reviews;
         this.service = service.forBulk();
         this.events = events;
@@ -80,7 +80,7 @@ class DecideTogetherController {
      *
      * @param saved whether the decision was saved
      * @param awaitsApproval whether the decision still needs a second operator's approval
-     * @param explanation empty when the results page is only refreshed
+     * @param explanation the outcome or the refusal in words; empty when the results page is only refreshed
      */
     record Result(String caller, String key, boolean saved, boolean awaitsApproval, Message explanation) {}
 
@@ -132,7 +132,7 @@ class DecideTogetherController {
             @RequestParam(defaultValue = "true") boolean all,
             @RequestParam(defaultValue = "") String only,
             CurrentUser user) {
-        return page(new Form(cause, batch, List.of(only), "", "", ""), user).addObject("all", all && only.isEmpty());
+        return formPage(new Form(cause, batch, List.of(only), "", "", ""), user).addObject("all", all && only.isEmpty());
     }
 
     @PostMapping("/desk/many/decide")
@@ -140,20 +140,20 @@ class DecideTogetherController {
             @RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
         Form form = Form.of(cause, fields);
         return runOrShowFormAgain(form, user, () -> {
-            List<MatchResult> refunds = form.parseSelected(REFUND);
+            List<MatchResult> refunds = form.parseSelected(CALLER_KEY_VERSION);
             if (form.resolution().isEmpty()) {
                 throw DeskProblem.DESK_FORM.exception("form.choose");
             }
             ResolutionBody.requireText("evidence", form.evidence());
             ResolutionBody.requireText("reason", form.reason());
-            return results(refunds.stream()
+            return resultsWithSummary(refunds.stream()
                     .map(refund -> decideOne(refund, form, user))
                     .toList());
         });
     }
 
     private Result decideOne(MatchResult refund, Form form, CurrentUser user) {
-        return result(refund.group(1), refund.group(2), user, () -> {
+        return tryDecision(refund.group(1), refund.group(2), user, () -> {
             RefundKey key = RefundViews.key(refund.group(1), refund.group(2));
             return service.resolve(
                     new Subject.OfRefund(key),
@@ -167,9 +167,9 @@ class DecideTogetherController {
         Form form = Form.of(OpenReview.PROPOSED, fields);
         return runOrShowFormAgain(form, user, () -> {
             Map<Long, String> effects = new HashMap<>();
-            form.parseSelected(PROPOSAL).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
-            return results(reviews.proposals(List.copyOf(effects.keySet())).stream()
-                    .map(proposal -> result(
+            form.parseSelected(PROPOSAL_ID_EFFECT).forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
+            return resultsWithSummary(reviews.proposals(List.copyOf(effects.keySet())).stream()
+                    .map(proposal -> tryDecision(
                             proposal.caller(),
                             Objects.requireNonNullElse(
                                     proposal.operationKey(),
@@ -181,7 +181,7 @@ class DecideTogetherController {
     }
 
     @PostMapping("/desk/many/clear/{cause:returned|orphans|events}")
-    ModelAndView clear(
+    ModelAndView clearFromInbox(
             @PathVariable String cause,
             @RequestParam MultiValueMap<String, String> fields,
             CurrentUser user,
@@ -190,8 +190,8 @@ class DecideTogetherController {
         return runOrShowFormAgain(form, user, () -> {
             String reason = ResolutionBody.requireText("reason", form.reason());
             int done = switch (cause) {
-                case WaitingRefunds.RETURNED -> work.markHandled(ids(form), user.name(), reason);
-                case BulkForms.ORPHANS -> reviews.dismissOrphans(ids(form), user.name(), reason);
+                case WaitingRefunds.RETURNED -> workList.markHandled(selectedIds(form), user.name(), reason);
+                case BulkForms.ORPHANS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
                 default ->
                     events.redrive(
                             form.parseSelected(Pattern.compile(".{1,64}")).stream()
@@ -211,13 +211,13 @@ class DecideTogetherController {
         });
     }
 
-    private static List<Long> ids(Form form) {
+    private static List<Long> selectedIds(Form form) {
         return form.parseSelected(ID).stream()
                 .map(id -> Long.valueOf(id.group()))
                 .toList();
     }
 
-    private static Result result(
+    private static Result tryDecision(
             String caller, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
         try {
             ReviewService.Outcome outcome = decision.get();
@@ -230,7 +230,7 @@ class DecideTogetherController {
         }
     }
 
-    /** Refreshes the results page, and changes nothing. It is a POST because the keys would not fit into an address. */
+    /** Refreshes the results page, and changes nothing. It is a POST because the refunds' keys would not fit into a URL. */
     @PostMapping("/desk/many/results")
     ModelAndView refreshResults(@RequestParam MultiValueMap<String, String> fields) {
         return resultsPage(fields.getOrDefault("refund", List.of()).stream()
@@ -241,7 +241,7 @@ class DecideTogetherController {
                 .toList());
     }
 
-    private ModelAndView results(List<Result> results) {
+    private ModelAndView resultsWithSummary(List<Result> results) {
         long refused = results.stream().filter(result -> !result.saved()).count();
         String text = Messages.sentences(
                 message("many.saved", results.size() - refused, results.size()),
@@ -266,11 +266,11 @@ class DecideTogetherController {
         try {
             return action.get();
         } catch (ProblemException refused) {
-            return DecisionForm.withRefusal(page(form, user).addObject("all", false), refused, user);
+            return DecisionForm.withRefusal(formPage(form, user).addObject("all", false), refused, user);
         }
     }
 
-    private ModelAndView page(Form form, CurrentUser user) {
+    private ModelAndView formPage(Form form, CurrentUser user) {
         return new ModelAndView(
                 "many",
                 Map.of(

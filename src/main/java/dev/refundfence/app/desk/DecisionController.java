@@ -43,12 +43,12 @@ class DecisionController {
     @GetMapping("/desk/decide")
     ModelAndView form(@RequestParam String caller, @RequestParam String key, CurrentUser user) {
         RefundView view = views.read(caller, key, user);
-        return page(view, DecisionForm.initial(view), user);
+        return decisionPage(view, DecisionForm.initial(view), user);
     }
 
     /**
-     * {@code seen} is the time of the newest event that the form showed. After a refusal, later events are listed as
-     * changes.
+     * {@code seen} is the time of the newest timeline event that the form showed. If the decision is refused, the form comes back with the
+     * events since then, so that the operator sees what has changed.
      */
     @PostMapping("/desk/decide")
     ModelAndView decide(
@@ -71,14 +71,14 @@ class DecisionController {
             return new ModelAndView("redirect:" + user.refundLink(caller, key));
         } catch (ProblemException refused) {
             RefundView now = views.read(caller, key, user);
-            return DecisionForm.withRefusal(page(now, form.afterRefusal(now.standing()), user), refused, user)
+            return DecisionForm.withRefusal(decisionPage(now, form.afterRefusal(now.standing()), user), refused, user)
                     .addObject("changes", now.eventsAfter(seen));
         }
     }
 
     /**
-     * {@code back} is the page that showed the proposal. If that is a refund's page, {@code seen} is the time of its
-     * newest event, so that after a refusal the page can mark what has changed.
+     * Approves another operator's proposed decision, and returns to the page {@code back}. A refund's page also sends {@code seen}, the
+     * time of its newest timeline event, so that it can mark newer events if the approval is refused.
      */
     @PostMapping("/desk/approve")
     String approve(
@@ -106,22 +106,22 @@ class DecisionController {
         return "redirect:" + LoginController.safeRedirectTarget(back);
     }
 
-    private ModelAndView page(RefundView view, DecisionForm form, CurrentUser user) {
+    private ModelAndView decisionPage(RefundView view, DecisionForm form, CurrentUser user) {
         List<Timeline.Event> latest = view.events()
                 .subList(Math.max(0, view.events().size() - 6), view.events().size());
         return new ModelAndView("decide")
                 .addObject("view", view)
                 .addObject("summary", RefundSummary.of(view, user))
                 .addObject("form", form)
-                .addObject("impossible", impossible(view, user))
+                .addObject("impossible", refusedChoices(view, user))
                 .addObject("latest", latest)
                 .addObject("changes", List.of())
                 .addObject("dashboard", views.dashboard(view))
                 .addObject("poll", RefundPageController.pollUrl(view));
     }
 
-    /** The resolutions that are not possible now, grouped by the reason. */
-    private static Map<Message, List<Resolution>> impossible(RefundView view, CurrentUser user) {
+    /** The decisions that would be refused now, grouped by the message that explains why. */
+    private static Map<Message, List<Resolution>> refusedChoices(RefundView view, CurrentUser user) {
         Map<Message, List<Resolution>> impossible = new LinkedHashMap<>();
         for (ReviewState.Choice choice : view.standing().choices()) {
             if (choice.obstacle() != null) {

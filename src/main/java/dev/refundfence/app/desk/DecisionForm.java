@@ -19,13 +19,14 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * The form fields of a decision about a refund or a payment, as typed. The browser also sends the fields of the
+ * The form fields of an operator's decision (a resolution) about a refund or a payment, as typed. The browser also sends the fields of the
  * resolutions that were not chosen, and those are ignored.
  *
  * @param version the {@link ReviewState#version} of the facts that the page showed
  * @param amount in major units
  * @param lost the amount that a dispute took, in major units; empty if the dispute was won
- * @param selectedId the id of the outflow, case or dispute that was selected; its field has the resolution's name
+ * @param selectedId the id of the payout, open question or dispute to which the resolution applies. Its HTML field is named after the
+ *     resolution
  */
 record DecisionForm(
         String resolution,
@@ -56,19 +57,19 @@ record DecisionForm(
     }
 
     /**
-     * The form as it is first shown, which is normally empty. At a provider without keys it is prefilled with the
-     * amount sent and an id to book, because the provider shows no refund from which the operator could copy them.
+     * The form as it is first shown, which is normally empty. A provider without idempotency keys lists no single refunds from which the
+     * operator could copy an amount and a refund id, so there the form is prefilled with both.
      */
     static DecisionForm initial(RefundView view) {
-        TotalsAroundSend reads = view.totalsAroundSend();
-        if (reads == null || reads.isUnsettled() || !view.isInReview()) {
+        TotalsAroundSend totals = view.totalsAroundSend();
+        if (totals == null || totals.isUnsettled() || !view.isInReview()) {
             return EMPTY;
         }
         BigDecimal sent = BigDecimal.valueOf(
-                reads.sentMinor(), Money.decimals(view.refund().currency()));
+                totals.sentMinor(), Money.decimals(view.refund().currency()));
         return of(Map.of(
                 "providerRefundId",
-                reads.bookingId(),
+                totals.bookingId(),
                 "amount",
                 sent.stripTrailingZeros().toPlainString()));
     }
@@ -79,8 +80,8 @@ record DecisionForm(
                 .filter(known -> known.word().equals(resolution))
                 .findAny()
                 .orElseThrow(() -> DeskProblem.DESK_FORM.exception("form.choose"));
-        boolean books = chosen == Resolution.CONFIRM_SUCCEEDED;
-        String otherCurrency = books && !currency.isEmpty() ? currency : null;
+        boolean confirmsPaid = chosen == Resolution.CONFIRM_SUCCEEDED;
+        String otherCurrency = confirmsPaid && !currency.isEmpty() ? currency : null;
         Long minor = switch (chosen) {
             case CONFIRM_SUCCEEDED, RECORD_TRANSFER ->
                 AmountField.parseMinor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
@@ -95,7 +96,7 @@ record DecisionForm(
                 version,
                 evidence,
                 reason,
-                books ? providerRefundId : null,
+                confirmsPaid ? providerRefundId : null,
                 minor,
                 otherCurrency,
                 namesOutflow ? Long.valueOf(selectedId(ID)) : null,

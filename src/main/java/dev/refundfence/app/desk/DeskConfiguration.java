@@ -28,12 +28,12 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.i18n.AcceptHeaderLocaleResolver;
 import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 
-/** Wires the desk's pages. Nothing here changes the answer to a request outside {@code /desk}. */
+/** Configures Spring MVC for the desk, the operators' web application. Nothing here affects a request outside {@code /desk}. */
 @Configuration(proxyBeanMethods = false)
 @Import(BacklogCounts.class)
 class DeskConfiguration implements WebMvcConfigurer {
 
-    private static final String HTMX = "classpath:/META-INF/resources/webjars/htmx.org/2.0.10/dist/";
+    private static final String HTMX_LOCATION = "classpath:/META-INF/resources/webjars/htmx.org/2.0.10/dist/";
 
     @Bean
     static MessageSource messageSource() {
@@ -52,8 +52,7 @@ class DeskConfiguration implements WebMvcConfigurer {
         };
     }
 
-    // Otherwise Thymeleaf takes the content type from the address, and sends an error page at statement.txt as plain
-    // text.
+    // Otherwise Thymeleaf takes the content type from the URL's extension, and sends an error page for statement.txt as plain text.
     @Bean
     InitializingBean forceHtmlContentType(ObjectProvider<ThymeleafViewResolver> views) {
         return () -> views.ifAvailable(resolver -> resolver.setForceContentType(true));
@@ -64,7 +63,7 @@ class DeskConfiguration implements WebMvcConfigurer {
     @Override
     public void addResourceHandlers(ResourceHandlerRegistry registry) {
         registry.addResourceHandler("/desk/static/*")
-                .addResourceLocations("classpath:/desk/static/", HTMX)
+                .addResourceLocations("classpath:/desk/static/", HTMX_LOCATION)
                 .setCacheControl(CacheControl.noCache())
                 .setUseLastModified(false)
                 .setEtagGenerator(DeskConfiguration::hash);

@@ -18,10 +18,10 @@ enum DeskCookie {
     /** The user's language. It is set only when the operator chooses one. */
     LANGUAGE("desk-language");
 
-    private final String cookie;
+    private final String cookieName;
 
-    DeskCookie(String cookie) {
-        this.cookie = cookie;
+    DeskCookie(String cookieName) {
+        this.cookieName = cookieName;
     }
 
     /** The cookie's value; empty if the browser sent none. */
@@ -33,22 +33,22 @@ enum DeskCookie {
     List<String> all(HttpServletRequest request) {
         return Stream.ofNullable(request.getCookies())
                 .flatMap(Stream::of)
-                .filter(sent -> sent.getName().equals(cookie))
+                .filter(sent -> sent.getName().equals(cookieName))
                 .map(Cookie::getValue)
                 .toList();
     }
 
     /** An empty value deletes the cookie. Only the zone and the language are kept when the browser closes. */
     void write(HttpServletRequest request, HttpServletResponse response, String value) {
-        long kept = this == ZONE || this == LANGUAGE ? Duration.ofDays(365).toSeconds() : -1;
+        long maxAgeSeconds = this == ZONE || this == LANGUAGE ? Duration.ofDays(365).toSeconds() : -1;
         response.addHeader(
                 HttpHeaders.SET_COOKIE,
-                ResponseCookie.from(cookie, value)
+                ResponseCookie.from(cookieName, value)
                         .path(request.getContextPath() + "/desk")
                         .httpOnly(this != ZONE)
                         .secure(request.isSecure())
                         .sameSite("Lax")
-                        .maxAge(value.isEmpty() ? 0 : kept)
+                        .maxAge(value.isEmpty() ? 0 : maxAgeSeconds)
                         .build()
                         .toString());
     }

@@ -44,8 +44,8 @@ import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.stereotype.Component;
 
 /**
- * Sets up Spring Security's form login, {@code oauth2Login} and logout. A session stores who has logged in, but no security context:
- * the roles are looked up for each request, so that a role can be taken away. Thread-safe.
+ * Sets up Spring Security's form login, {@code oauth2Login} and logout. A session stores who has logged in, but no security context: the
+ * roles are looked up for each request, so that removing a role also affects an operator who is logged in. Thread-safe.
  */
 @Component
 final class DeskLogins {
@@ -58,12 +58,12 @@ final class DeskLogins {
     private static final Duration MAX_SESSION_AGE = Duration.ofHours(12);
 
     // The names of the session's attributes.
-    private static final String LOGIN = "login";
-    private static final String NEXT = "next";
+    private static final String LOGIN_ATTRIBUTE = "login";
+    private static final String NEXT_PAGE = "next";
 
-    private final OAuth2AuthorizedClientRepository clients = new HttpSessionOAuth2AuthorizedClientRepository();
+    private final OAuth2AuthorizedClientRepository authorizedClients = new HttpSessionOAuth2AuthorizedClientRepository();
     private final DeskSessions sessions;
-    private final PasswordAuthenticator logins;
+    private final PasswordAuthenticator authenticator;
     private final SingleSignOn sso;
     private final Bulkhead bulkhead;
     private final OperatorActions audit;
@@ -81,13 +81,13 @@ final class DeskLogins {
 
     DeskLogins(
             DeskSessions sessions,
-            PasswordAuthenticator logins,
+            PasswordAuthenticator authenticator,
             SingleSignOn sso,
             Bulkhead bulkhead,
             RequestPools pools,
             RefundsProperties properties) {
         this.sessions = sessions;
-        this.logins = logins;
+        this.authenticator = authenticator;
         this.sso = sso;
         this.bulkhead = bulkhead;
         this.audit = new OperatorActions(new Transactions(pools.writes()));
@@ -103,17 +103,17 @@ final class DeskLogins {
                         .successHandler(this::passwordAccepted)
                         .failureHandler(DeskLogins::passwordRefused))
                 .logout(logout -> logout.logoutUrl("/desk/logout")
-                        // A site on another port may have planted a second cookie. Both sessions end.
+                        // A site on another port may have planted a second session cookie, so the sessions of all cookies are deleted.
                         .addLogoutHandler((request, response, operator) ->
                                 sessions.resolveSessionIds(request).forEach(sessions::deleteById))
                         .logoutSuccessUrl(LOGIN_PAGE + "?why=out"));
         if (properties.sso().isOn()) {
-            http.addFilterBefore(this::filterSignOn, OAuth2AuthorizationRequestRedirectFilter.class)
+            http.addFilterBefore(this::guardSingleSignOn, OAuth2AuthorizationRequestRedirectFilter.class)
                     .oauth2Login(login -> sso.configure(login.loginPage(LOGIN_PAGE)
-                            .authorizedClientRepository(clients)
+                            .authorizedClientRepository(authorizedClients)
                             .successHandler(this::signOnAccepted)
                             .failureHandler((request, response, failure) -> {
-                                throw signOnRefused(failure);
+                                throw signOnProblem(failure);
                             })));
         }
     }
@@ -121,7 +121,7 @@ final class DeskLogins {
     private void passwordAccepted(HttpServletRequest request, HttpServletResponse response, Authentication operator)
             throws IOException {
         startSession(request, operator.getName(), request.getParameter("name").trim(), null);
-        response.sendRedirect(request.getContextPath() + next(request));
+        response.sendRedirect(request.getContextPath() + pageAfterLogin(request));
     }
 
     private static void passwordRefused(
@@ -129,27 +129,26 @@ final class DeskLogins {
             throws IOException {
         String why = refusal instanceof PasswordAuthenticator.TooManyLoginsException ? "too_many" : "wrong";
         response.sendRedirect(
-                request.getContextPath() + LOGIN_PAGE + "?why=" + why + "&next=" + CurrentUser.encode(next(request)));
+                request.getContextPath() + LOGIN_PAGE + "?why=" + why + "&next=" + CurrentUser.encode(pageAfterLogin(request)));
     }
 
-    private static String next(HttpServletRequest request) {
-        return LoginController.safeRedirectTarget(String.valueOf(request.getParameter(NEXT)));
+    private static String pageAfterLogin(HttpServletRequest request) {
+        return LoginController.safeRedirectTarget(String.valueOf(request.getParameter(NEXT_PAGE)));
     }
 
-    // Limits how often one sender may begin a single sign-on. That needs no login, but each one stores a session and
-    // allows a request to the issuer.
-    private void filterSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
+    // Limits how often one IP address may begin a single sign-on. Anybody can begin one, and each stores a session and allows a request to
+    // the identity provider.
+    private void guardSingleSignOn(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         String path = request.getServletPath();
         if (path.equals(SingleSignOn.AUTHORIZATION + "/" + SingleSignOn.REGISTRATION)) {
-            if (!logins.beginSignOn(RequestSecurityChecks.remoteIp(request))) {
+            if (!authenticator.beginSignOn(RequestSecurityChecks.remoteIp(request))) {
                 throw DeskProblem.DESK_TOO_MANY.exception("login.too_many");
             }
-            // Contacts the issuer now, so that its outage shows as our error page. Spring's filter would only answer
-            // 500.
+            // Contacts the identity provider now, so that its outage shows as our error page. Spring's filter would only answer 500.
             var unused = sso.registration();
-            request.getSession().setAttribute(NEXT, next(request));
+            request.getSession().setAttribute(NEXT_PAGE, pageAfterLogin(request));
         }
         try {
             chain.doFilter(request, response);
@@ -161,9 +160,9 @@ final class DeskLogins {
 
     private void signOnAccepted(HttpServletRequest request, HttpServletResponse response, Authentication account)
             throws IOException {
-        OAuth2AuthorizedClient client = clients.loadAuthorizedClient(SingleSignOn.REGISTRATION, account, request);
+        OAuth2AuthorizedClient client = authorizedClients.loadAuthorizedClient(SingleSignOn.REGISTRATION, account, request);
         String next = LoginController.safeRedirectTarget(
-                String.valueOf(request.getSession().getAttribute(NEXT)));
+                String.valueOf(request.getSession().getAttribute(NEXT_PAGE)));
         // The session holds the issuer's tokens. It ends before the checks below, so that a refused login stores none.
         request.getSession().invalidate();
         Grant grant =
@@ -172,12 +171,12 @@ final class DeskLogins {
         if (login.roles().isEmpty()) {
             throw DeskProblem.DESK_ROLE.exception("login.sso_no_role");
         }
-        logins.signOnSucceeded(RequestSecurityChecks.remoteIp(request));
+        authenticator.signOnSucceeded(RequestSecurityChecks.remoteIp(request));
         startSession(request, login.name(), login.name(), grant);
         response.sendRedirect(request.getContextPath() + next);
     }
 
-    private static ProblemException signOnRefused(AuthenticationException failure) {
+    private static ProblemException signOnProblem(AuthenticationException failure) {
         return failure instanceof OAuth2AuthenticationException refusal
                         && refusal.getError().getErrorCode().equals("authorization_request_not_found")
                 ? DeskProblem.DESK_SIGN_ON.exception("login.sso_refused")
@@ -193,7 +192,7 @@ final class DeskLogins {
         audit.record(new OperatorActions.Action(person, OperatorActions.Kind.LOG_IN, null, null, null));
         HttpSession session = request.getSession();
         session.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, person);
-        session.setAttribute(LOGIN, new StoredLogin(fingerprint(session, name, grant), name, grant));
+        session.setAttribute(LOGIN_ATTRIBUTE, new StoredLogin(fingerprint(session, name, grant), name, grant));
     }
 
     /**
@@ -214,10 +213,10 @@ final class DeskLogins {
     @Nullable
     AuthenticatedOperator operator(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
-        // The login and logout paths skip the check, because they must work while the single sign-on's issuer is down.
+        // The login and logout paths get no operator, because checking the roles would fail while the single sign-on's issuer is down.
         if (session == null
                 || request.getServletPath().startsWith("/desk/log")
-                || !(session.getAttribute(LOGIN) instanceof StoredLogin stored)
+                || !(session.getAttribute(LOGIN_ATTRIBUTE) instanceof StoredLogin stored)
                 || !stored.fingerprint().equals(fingerprint(session, stored.name(), stored.grant()))) {
             return null;
         }
@@ -244,11 +243,11 @@ final class DeskLogins {
 
     private @Nullable AuthenticatedOperator singleSignOnLogin(
             StoredLogin stored, HttpSession session, HttpServletRequest request) {
-        // Counts the request before the roles are refreshed, because that refresh already uses a database connection.
+        // Applies the operator's limit of concurrent requests before the roles are refreshed, which already takes a database connection.
         bulkhead.admit(Bulkhead.Principal.operator(stored.name()), request);
         try {
             StoredLogin fresh =
-                    sso.needsRefresh(grant(stored)) ? sessions.renew(session.getId(), LOGIN, this::refreshed) : stored;
+                    sso.needsRefresh(grant(stored)) ? sessions.renew(session.getId(), LOGIN_ATTRIBUTE, this::refreshIfDue) : stored;
             return fresh == null ? null : sso.login(grant(fresh).claims());
         } catch (ProblemException refused) {
             if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
@@ -261,8 +260,8 @@ final class DeskLogins {
         }
     }
 
-    // Checks the age again, because another request may have refreshed the login while this one waited for the lock.
-    private StoredLogin refreshed(StoredLogin locked) {
+    // Checks needsRefresh again, because another request may have refreshed the login while this one waited for the session's lock.
+    private StoredLogin refreshIfDue(StoredLogin locked) {
         return sso.needsRefresh(grant(locked))
                 ? new StoredLogin(locked.fingerprint(), locked.name(), sso.refresh(grant(locked)))
                 : locked;

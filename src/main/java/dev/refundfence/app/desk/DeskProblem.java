@@ -7,7 +7,7 @@ import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import java.util.stream.Stream;
 
-/** The desk's own refusals. Unlike the API's, their detail is a sentence in the user's language. */
+/** Error codes that only the desk's pages raise. Unlike the API's errors, their detail is a sentence in the user's language. */
 enum DeskProblem implements ProblemCode {
     DESK_ADDRESS(400),
     DESK_FORM(400),

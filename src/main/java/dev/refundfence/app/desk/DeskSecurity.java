@@ -50,7 +50,7 @@ import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWrite
 import org.springframework.session.web.http.SessionRepositoryFilter;
 import org.springframework.web.filter.CorsFilter;
 
-/** Who may do what under {@code /desk}, and the headers that confine its pages. The roles are those of the operator API. */
+/** Who may do what under {@code /desk}, and the security headers of its pages. The roles are those of the operator API. */
 @Configuration(proxyBeanMethods = false)
 class DeskSecurity {
 
@@ -85,7 +85,7 @@ class DeskSecurity {
     }
 
     /** The roles that each path needs. A POST to a path that is not listed here is refused. */
-    private static void roles(
+    private static void requireRoles(
             AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry paths) {
         paths.requestMatchers("/desk/login/**", "/desk/logout", "/desk/static/*")
                 .permitAll();
@@ -135,7 +135,7 @@ class DeskSecurity {
         sessionFilter.setHttpSessionIdResolver(sessions);
         logins.configure(http);
         return http.securityMatcher("/desk/**")
-                // DeskLogins starts a new session at each login, and the login's address carries the page to return to.
+                // Neither is needed: DeskLogins starts a new session at each login, and the login's URL carries the page to return to.
                 .sessionManagement(AbstractHttpConfigurer::disable)
                 .requestCache(AbstractHttpConfigurer::disable)
                 .headers(headers -> headers.contentSecurityPolicy(
@@ -143,10 +143,10 @@ class DeskSecurity {
                         .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN)))
                 .csrf(csrf -> csrf.csrfTokenRepository(tokens))
                 // These three filters run in the order in which they are listed.
-                .addFilterAfter(this::screenRequest, HeaderWriterFilter.class)
+                .addFilterAfter(this::guardRequest, HeaderWriterFilter.class)
                 .addFilterAfter(sessionFilter, CorsFilter.class)
                 .addFilterBefore(this::authenticate, CsrfFilter.class)
-                .authorizeHttpRequests(DeskSecurity::roles)
+                .authorizeHttpRequests(DeskSecurity::requireRoles)
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(
                                 (request, response, refused) -> askForLogin(request, response))
                         .accessDeniedHandler(this::deny))
@@ -166,16 +166,16 @@ class DeskSecurity {
      * The first filter. It refuses requests that are unencrypted or come from another site, before any session is read.
      * It also turns exceptions of later filters and of templates into error pages.
      */
-    private void screenRequest(ServletRequest received, ServletResponse sent, FilterChain chain)
+    private void guardRequest(ServletRequest received, ServletResponse sent, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         HttpServletResponse response = (HttpServletResponse) sent;
         request.setAttribute(CurrentUser.ATTRIBUTE, new CurrentUser("", List.of(), zone(request), Instant.now()));
         request.setAttribute(
-                "ownAddress", request.getMethod().equals("GET") ? request.getServletPath() + query(request) : "/desk");
+                "ownAddress", request.getMethod().equals("GET") ? request.getServletPath() + querySuffix(request) : "/desk");
         // Error pages that filters write need the locale too. Spring resets it when the request ends.
         LocaleContextHolder.setLocale(Language.of(request).locale());
-        ErrorPages.Failure failure = isStatic(request) ? null : refusal(request);
+        ErrorPages.Failure failure = isStatic(request) ? null : securityRefusal(request);
         try {
             if (failure == null) {
                 chain.doFilter(request, response);
@@ -198,13 +198,12 @@ class DeskSecurity {
         }
     }
 
-    private ErrorPages.@Nullable Failure refusal(HttpServletRequest request) {
+    private ErrorPages.@Nullable Failure securityRefusal(HttpServletRequest request) {
         if (!allowPlainHttp && RequestSecurityChecks.checkTls(request) != null) {
             return ErrorPages.NOT_ENCRYPTED;
         }
-        // Only ordinary pages may be opened from another site, such as by a link in a ticket. A form may not, because a
-        // site on another port could set the CSRF cookie. Nor may a download, which is costly and is logged under the
-        // user's name.
+        // Only ordinary pages may be opened from another site, such as by a link in a ticket. Another site may not submit a form, because a
+        // site on another port could set the CSRF cookie. Nor may it start a download, which is costly and is logged under the user's name.
         boolean isPage =
                 request.getMethod().equals("GET") && !request.getServletPath().matches("(?s).*\\.(csv|txt)\\b.*");
         if (!isPage && RequestSecurityChecks.checkSameOrigin(request) != null) {
@@ -224,16 +223,16 @@ class DeskSecurity {
                     new CurrentUser(operator.name(), operator.roles(), zone(request), Instant.now()));
             SecurityContextHolder.setContext(new SecurityContextImpl(operator.toAuthentication()));
         }
-        if (screenBody(request, (HttpServletResponse) response)) {
+        if (acceptBodyOrRefuse(request, (HttpServletResponse) response)) {
             chain.doFilter(request, response);
         }
     }
 
     /**
-     * Refuses a form of somebody who is not logged in, and an upload that is too large or lacks the role. This comes
-     * before the CSRF check, which reads the whole body. Returns false if it has refused the request.
+     * Refuses a form if the user is not logged in, and an upload if it is too large or the user lacks the role. This comes before the CSRF
+     * check, which reads the whole body. Returns false if it has refused the request.
      */
-    private boolean screenBody(HttpServletRequest request, HttpServletResponse response)
+    private boolean acceptBodyOrRefuse(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
         long length = request.getContentLengthLong();
         boolean isLogin = request.getServletPath().matches("/desk/log(in|out|in/language)")
@@ -279,7 +278,7 @@ class DeskSecurity {
 
         String next = isForm
                 ? String.valueOf(request.getHeader(HttpHeaders.REFERER)).replaceFirst("^https?://[^/]*", "")
-                : request.getRequestURI() + query(request);
+                : request.getRequestURI() + querySuffix(request);
         String why = DeskCookie.SESSION.read(request).isEmpty() ? "" : "ended";
         response.setStatus(HttpServletResponse.SC_SEE_OTHER);
         response.setHeader(
@@ -289,7 +288,7 @@ class DeskSecurity {
                                 next.replaceFirst("^" + Pattern.quote(request.getContextPath()), ""))));
     }
 
-    private static String query(HttpServletRequest request) {
+    private static String querySuffix(HttpServletRequest request) {
         return request.getQueryString() == null ? "" : "?" + request.getQueryString();
     }
 

@@ -65,13 +65,13 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     private static final SerializingConverter SERIALIZER = new SerializingConverter();
 
     // A session's owner is unknown until it is read, so all session queries share one quota of database connections.
-    private static final Bulkhead.Principal SESSIONS = new Bulkhead.Principal("the", "session store");
+    private static final Bulkhead.Principal QUOTA_OWNER = new Bulkhead.Principal("the", "session store");
 
     private final BytesEncryptor cipher;
     private final Bulkhead bulkhead;
     private final JdbcTemplate sql;
-    private final TransactionTemplate reads;
-    private final TransactionTemplate writes;
+    private final TransactionTemplate readTransaction;
+    private final TransactionTemplate writeTransaction;
     private final JdbcIndexedSessionRepository jdbc;
 
     /** A session as this request has last read or written it. */
@@ -90,7 +90,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     @SuppressWarnings("NullAway") // Spring Session treats an attribute that is converted to null as missing.
     DeskSessions(RequestPools pools, Bulkhead bulkhead, RefundsProperties properties) {
         this.bulkhead = bulkhead;
-        // The setting is empty only if nobody can log in.
+        // The setting is empty only if nobody can log in, so a random key does no harm.
         String secret = properties.desk().sessionKey();
         byte[] key = Sha256.digest((secret.isEmpty() ? UUID.randomUUID().toString() : secret).getBytes(UTF_8));
         cipher = AesGcmBytesEncryptor.withSecretKey(new SecretKeySpec(key, "AES"))
@@ -101,20 +101,20 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         connections.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         sql = new JdbcTemplate(connections);
         var transactions = new DataSourceTransactionManager(connections);
-        writes = new TransactionTemplate(transactions);
-        reads = new TransactionTemplate(transactions);
-        reads.setReadOnly(true);
+        writeTransaction = new TransactionTemplate(transactions);
+        readTransaction = new TransactionTemplate(transactions);
+        readTransaction.setReadOnly(true);
 
         var attributes = new GenericConversionService();
         attributes.addConverter(Object.class, byte[].class, value -> cipher.encrypt(SERIALIZER.convert(value)));
-        attributes.addConverter(byte[].class, Object.class, this::readAttribute);
-        jdbc = new JdbcIndexedSessionRepository(sql, writes);
+        attributes.addConverter(byte[].class, Object.class, this::decryptAttribute);
+        jdbc = new JdbcIndexedSessionRepository(sql, writeTransaction);
         jdbc.setConversionService(attributes);
         jdbc.setDefaultMaxInactiveInterval(properties.desk().idleTimeout());
         new MySqlJdbcIndexedSessionRepositoryCustomizer().customize(jdbc);
     }
 
-    private @Nullable Object readAttribute(byte[] stored) {
+    private @Nullable Object decryptAttribute(byte[] stored) {
         try {
             return new DeserializingConverter(DeskSessions.class.getClassLoader()).convert(cipher.decrypt(stored));
         } catch (RuntimeException unreadable) {
@@ -129,11 +129,11 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         return DeskSecurity.isStatic(request)
                 ? List.of()
                 : DeskCookie.SESSION.all(request).stream()
-                        .flatMap(this::sessionId)
+                        .flatMap(this::decryptSessionId)
                         .toList();
     }
 
-    private Stream<String> sessionId(String cookie) {
+    private Stream<String> decryptSessionId(String cookie) {
         try {
             return Stream.of(new String(cipher.decrypt(Base64.getUrlDecoder().decode(cookie)), UTF_8));
         } catch (RuntimeException madeUp) {
@@ -163,30 +163,33 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     @Override
     public @Nullable Session findById(String id) {
-        // Spring Session reads the session again after the response. The snapshot answers that, because a failure of a
-        // second query would hide the request's own error.
-        if (request().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot known
+        // Spring Session reads the session again after the response. The snapshot is returned then, because a second query could fail, and
+        // its exception would hide the request's own error.
+        if (currentRequest().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot known
                 && known.session().getId().equals(id)) {
             return known.session();
         }
-        Session session = run(Bulkhead.Work.READ, () -> repository().findById(id));
+        Session session = inTransaction(Bulkhead.Work.READ, () -> repository().findById(id));
         if (session != null) {
-            request().setAttribute(Snapshot.ATTRIBUTE, Snapshot.of(session));
+            currentRequest().setAttribute(Snapshot.ATTRIBUTE, Snapshot.of(session));
         }
         return session;
     }
 
-    /** A failure is only logged, because the request has had its effect. A flash message is then lost, or the session ends sooner. */
+    /**
+     * A failed write is only logged, because the request's action is already done. At worst a flash message is lost, or the session expires
+     * sooner.
+     */
     @Override
     public void save(Session session) {
         Snapshot now = Snapshot.of(session);
-        if (request().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot before
+        if (currentRequest().getAttribute(Snapshot.ATTRIBUTE) instanceof Snapshot before
                 && before.content().equals(now.content())
-                && (DeskSecurity.isPolling(request())
+                && (DeskSecurity.isPolling(currentRequest())
                         || before.lastUse().plus(LAST_ACCESS_WRITE_INTERVAL).isAfter(now.lastUse()))) {
             return;
         }
-        request().setAttribute(Snapshot.ATTRIBUTE, now);
+        currentRequest().setAttribute(Snapshot.ATTRIBUTE, now);
         try {
             write(() -> repository().save(session));
         } catch (DatabaseFailedException | ProblemException e) {
@@ -196,7 +199,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
 
     @Override
     public void deleteById(String id) {
-        request().removeAttribute(Snapshot.ATTRIBUTE);
+        currentRequest().removeAttribute(Snapshot.ATTRIBUTE);
         write(() -> jdbc.deleteById(id));
     }
 
@@ -205,7 +208,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
      * Other renewals of the session wait on every instance, because an issuer may accept a refresh token only once.
      */
     <T> @Nullable T renew(String id, String attribute, UnaryOperator<T> renewal) {
-        return run(Bulkhead.Work.SIGN_ON, () -> {
+        return inTransaction(Bulkhead.Work.SIGN_ON, () -> {
             sql.queryForList("SELECT PRIMARY_ID FROM SPRING_SESSION WHERE SESSION_ID = ? FOR UPDATE", id);
             Session session = repository().findById(id);
             if (session == null) {
@@ -219,16 +222,16 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
     }
 
     private void write(Runnable work) {
-        run(Bulkhead.Work.WRITE, () -> {
+        inTransaction(Bulkhead.Work.WRITE, () -> {
             work.run();
             return null;
         });
     }
 
-    private <T> @Nullable T run(Bulkhead.Work kind, Supplier<@Nullable T> work) {
-        Bulkhead.Permit permit = bulkhead.acquire(SESSIONS, kind);
+    private <T> @Nullable T inTransaction(Bulkhead.Work kind, Supplier<@Nullable T> work) {
+        Bulkhead.Permit permit = bulkhead.acquire(QUOTA_OWNER, kind);
         try (permit) {
-            return (kind == Bulkhead.Work.READ ? reads : writes).execute(transaction -> work.get());
+            return (kind == Bulkhead.Work.READ ? readTransaction : writeTransaction).execute(transaction -> work.get());
         } catch (DataAccessException | TransactionException e) {
             throw new DatabaseFailedException(String.valueOf(e.getMessage()), e);
         }
@@ -239,7 +242,7 @@ final class DeskSessions implements SessionRepository<Session>, HttpSessionIdRes
         return (SessionRepository<Session>) (SessionRepository<?>) jdbc;
     }
 
-    private static HttpServletRequest request() {
+    private static HttpServletRequest currentRequest() {
         return ((ServletRequestAttributes) RequestContextHolder.currentRequestAttributes()).getRequest();
     }
 }

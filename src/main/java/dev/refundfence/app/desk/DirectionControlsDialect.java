@@ -12,7 +12,7 @@ import org.thymeleaf.postprocessor.IPostProcessor;
 import org.thymeleaf.postprocessor.PostProcessor;
 import org.thymeleaf.templatemode.TemplateMode;
 
-/** Replaces Unicode's text direction controls on every page. In a caller's text they could make 1000 read as 0001. */
+/** Replaces Unicode's text direction controls with U+FFFD on every page. In text from outside they could make 1000 read as 0001. */
 @Component
 final class DirectionControlsDialect extends AbstractDialect implements IPostProcessorDialect {
 

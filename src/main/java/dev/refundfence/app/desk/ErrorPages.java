@@ -62,8 +62,8 @@ class ErrorPages {
     static final Failure TWO_SESSIONS = new Failure(403, "two_sessions");
     static final Failure OLD_FORM = new Failure(403, "old_form");
     static final Failure NO_ROLE = new Failure(403, "no_role");
-    private static final Failure DATABASE_REFUSED = new Failure(500, "database_refused");
-    private static final Failure NO_DATABASE = new Failure(503, "no_database");
+    private static final Failure STATEMENT_REFUSED = new Failure(500, "database_refused");
+    private static final Failure DATABASE_UNAVAILABLE = new Failure(503, "no_database");
     static final Failure INTERNAL_ERROR = new Failure(500, "internal_error");
 
     private final ViewResolver views;
@@ -84,7 +84,7 @@ class ErrorPages {
         TypeMismatchException.class,
         BindException.class
     })
-    ModelAndView unreadable() {
+    ModelAndView malformedRequest() {
         return page(new Failure(400, "incomplete"));
     }
 
@@ -95,7 +95,7 @@ class ErrorPages {
     }
 
     static Failure ofDatabase(RuntimeException failure) {
-        return failure instanceof StatementRefusedException ? DATABASE_REFUSED : NO_DATABASE;
+        return failure instanceof StatementRefusedException ? STATEMENT_REFUSED : DATABASE_UNAVAILABLE;
     }
 
     @ExceptionHandler

@@ -35,7 +35,7 @@ class FindController {
 
     private static final String PATH = "/desk/find";
     private static final int PAGE_SIZE = 50;
-    private static final List<String> FILTERS = List.of(
+    private static final List<String> FILTER_NAMES = List.of(
             "q", "state", "provider", "caller", "batch", "currency", "when", "from", "to", "zone", "after", "sums");
     private static final List<String> COLUMNS = List.of(
             "caller",
@@ -56,21 +56,20 @@ class FindController {
 
     private final RefundSearch search;
     private final Providers providers;
-    private final CsvExports downloads;
+    private final CsvExports exports;
 
-    FindController(RefundSearch search, Providers providers, CsvExports downloads) {
+    FindController(RefundSearch search, Providers providers, CsvExports exports) {
         this.search = search;
         this.providers = providers;
-        this.downloads = downloads;
+        this.exports = exports;
     }
 
     /**
      * The sums of the found refunds in one currency, in minor units.
      *
-     * @param givenBack our refunds that were paid, including those that were returned later, so that a past day's sum
-     *     never changes
-     * @param cameBack the part of {@code givenBack} that was returned
-     * @param declared the earlier refunds that other systems made, which are in no other sum
+     * @param givenBack our refunds that were paid, including those whose money came back later, so that a past day's sum never changes
+     * @param cameBack the part of {@code givenBack} whose money came back to us
+     * @param declared the refunds that other systems made and callers only reported to us; they are in no other sum
      */
     record Total(
             String currency,
@@ -105,7 +104,7 @@ class FindController {
 
     @GetMapping(PATH)
     ModelAndView find(@RequestParam Map<String, String> parameters, CurrentUser user) {
-        ListFilters given = ListFilters.of(parameters, FILTERS);
+        ListFilters given = ListFilters.of(parameters, FILTER_NAMES);
         ModelMap model = new ModelMap();
         DayRange days = DayRange.of(given, user.zone());
         ListFilters query = days.applyTo(given).with("after", "").with("sums", "");
@@ -144,19 +143,19 @@ class FindController {
     @GetMapping(PATH + ".csv")
     void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
-        ListFilters query = ListFilters.of(parameters, FILTERS);
+        ListFilters query = ListFilters.of(parameters, FILTER_NAMES);
         DayRange days = DayRange.of(query, user.zone());
         RefundFilter filter = filter(query, days);
-        downloads.export(
+        exports.export(
                 user,
                 "refunds",
                 query,
                 response,
                 COLUMNS,
-                csv -> search.forEach(filter, found -> csv.row(cells(found, days.zone()))));
+                csv -> search.forEach(filter, found -> csv.row(csvCells(found, days.zone()))));
     }
 
-    private static @Nullable Object[] cells(RefundWithExtras found, ZoneId zone) {
+    private static @Nullable Object[] csvCells(RefundWithExtras found, ZoneId zone) {
         RefundDetails.Refund refund = found.refund();
         Money booked = refund.movedMinor() == null
                 ? null
@@ -219,14 +218,14 @@ class FindController {
         LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
         LocalDate first = today.withDayOfMonth(1);
         Map<String, String> shortcuts = new LinkedHashMap<>();
-        shortcuts.put("today", givenBack(today, today, user));
-        shortcuts.put("yesterday", givenBack(today.minusDays(1), today.minusDays(1), user));
-        shortcuts.put("this_month", givenBack(first, first.plusMonths(1).minusDays(1), user));
-        shortcuts.put("last_month", givenBack(first.minusMonths(1), first.minusDays(1), user));
+        shortcuts.put("today", paidRefundsUrl(today, today, user));
+        shortcuts.put("yesterday", paidRefundsUrl(today.minusDays(1), today.minusDays(1), user));
+        shortcuts.put("this_month", paidRefundsUrl(first, first.plusMonths(1).minusDays(1), user));
+        shortcuts.put("last_month", paidRefundsUrl(first.minusMonths(1), first.minusDays(1), user));
         return shortcuts;
     }
 
-    private static String givenBack(LocalDate from, LocalDate to, CurrentUser user) {
+    private static String paidRefundsUrl(LocalDate from, LocalDate to, CurrentUser user) {
         return new DayRange(from, to, user.zone())
                 .applyTo(new ListFilters(Map.of("when", "given_back")))
                 .toUrl(PATH);

@@ -31,21 +31,21 @@ class InboxController {
     private static final int PAGE_SIZE = 50;
     private static final int MAX_BATCHES = 100;
 
-    private final WorkList work;
+    private final WorkList workList;
     private final Reviews reviews;
     private final BacklogCounts backlog;
     private final Batches batches;
 
-    InboxController(WorkList work, Reviews reviews, BacklogCounts backlog, Batches batches) {
+    InboxController(WorkList workList, Reviews reviews, BacklogCounts backlog, Batches batches) {
         this.batches = batches;
-        this.work = work;
+        this.workList = workList;
         this.reviews = reviews;
         this.backlog = backlog;
     }
 
     /**
-     * The entries of one cause. {@code sums} has one amount for each currency. {@code form} is the address of the page
-     * that decides them together; null if the user has none.
+     * The inbox entries that wait for the same reason. {@code sums} has one amount for each currency. {@code form} is the address of the
+     * page that decides them together; null if there is no such page, or the user lacks the role for it.
      */
     record Group(
             String cause, int count, String sums, @Nullable String form) {}
@@ -57,14 +57,14 @@ class InboxController {
             @RequestParam(defaultValue = "0") int from,
             CurrentUser user,
             Model model) {
-        List<Total> totals = work.totals();
-        List<Group> groups = groups(totals, user);
+        List<Total> totals = workList.totals();
+        List<Group> groups = groupByCause(totals, user);
         List<Total> chosen = totals.stream()
                 .filter(total -> cause.isEmpty() || total.cause().equals(cause))
                 .toList();
         int count = chosen.stream().mapToInt(Total::count).sum();
         int first = from < 0 || from >= count ? 0 : from;
-        List<OpenReview> items = work.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE);
+        List<OpenReview> items = workList.page(cause.isEmpty() ? null : cause, order, first, PAGE_SIZE);
         List<Long> proposals = items.stream()
                 .map(OpenReview::awaitingApproval)
                 .filter(Objects::nonNull)
@@ -103,10 +103,10 @@ class InboxController {
 
     @GetMapping("/desk/news")
     ModelAndView answerPoll(@RequestParam int seen) {
-        return RefundPageController.answerPoll(work.totals().hashCode() != seen, message("inbox.changed"), "/desk");
+        return RefundPageController.answerPoll(workList.totals().hashCode() != seen, message("inbox.changed"), "/desk");
     }
 
-    private static List<Group> groups(List<Total> totals, CurrentUser user) {
+    private static List<Group> groupByCause(List<Total> totals, CurrentUser user) {
         return totals.stream()
                 .collect(Collectors.groupingBy(Total::cause, TreeMap::new, Collectors.toList()))
                 .entrySet()

@@ -32,14 +32,14 @@ final class Labels {
 
     /** The providers' names as a list, such as {@code Stripe, Adyen}. */
     public static String providers(List<String> names) {
-        return list(names.stream().distinct().map(Labels::provider));
+        return joinAsList(names.stream().distinct().map(Labels::provider));
     }
 
     public static String roles(List<String> roles) {
-        return list(roles.stream().map(role -> message("role." + role)));
+        return joinAsList(roles.stream().map(role -> message("role." + role)));
     }
 
-    private static String list(Stream<String> items) {
+    private static String joinAsList(Stream<String> items) {
         return items.reduce((some, next) -> message("format.list", some, next)).orElse("");
     }
 
@@ -48,10 +48,7 @@ final class Labels {
         return Messages.firstOf("failure." + code, "failure.other");
     }
 
-    /**
-     * Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact
-     * {@link RefundStatus}.
-     */
+    /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@link RefundStatus}. */
     public static String badge(Refund refund) {
         if (TransitionCause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
             return "transferred";
@@ -115,8 +112,8 @@ final class Labels {
     }
 
     /**
-     * What waits for a top-up, such as {@code 5 refunds wait for €225.00}. {@code isCapped} says that the counting
-     * stopped at {@link WaitingRefunds#MAX_PER_GROUP}.
+     * The refunds that wait for money in our balance at a provider, such as {@code 5 refunds wait for €225.00}. {@code isCapped} says that
+     * the query counts at most {@link WaitingRefunds#MAX_PER_GROUP}, so that the real number may be higher.
      */
     public static String lowBalanceText(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
         int count = balances.stream().mapToInt(LowBalance::refunds).sum();

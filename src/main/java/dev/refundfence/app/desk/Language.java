@@ -27,14 +27,14 @@ enum Language {
         this.locale = locale;
     }
 
-    /** The operator's choice, or else the first of the browser's languages that the desk has, or else English. */
+    /** The language that the operator chose, or else the first of the browser's languages that the desk offers, or else English. */
     static Language of(HttpServletRequest request) {
         // Cached in the request, because the locale is resolved again for every message of a page.
         if (request.getAttribute(ATTRIBUTE) instanceof Language known) {
             return known;
         }
         Language language = ofTag(DeskCookie.LANGUAGE.read(request))
-                .or(() -> accepted(request))
+                .or(() -> fromAcceptLanguage(request))
                 .orElse(ENGLISH);
         request.setAttribute(ATTRIBUTE, language);
         return language;
@@ -53,7 +53,7 @@ enum Language {
     }
 
     // Parses Accept-Language itself, because HttpServletRequest.getLocales loses the script of zh-Hant.
-    private static Optional<Language> accepted(HttpServletRequest request) {
+    private static Optional<Language> fromAcceptLanguage(HttpServletRequest request) {
         try {
             return Locale.LanguageRange.parse(
                             Objects.requireNonNullElse(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE), "en"))

@@ -74,7 +74,7 @@ class LoginController {
     }
 
     @GetMapping("/desk/zone")
-    String zones(CurrentUser user, Model model) {
+    String zoneForm(CurrentUser user, Model model) {
         Set<String> zones = new TreeSet<>(List.of("UTC", user.zone().getId()));
         ZoneId.getAvailableZoneIds().stream()
                 .filter(zone -> zone.matches("(?!Etc|SystemV).*/.*"))
@@ -98,14 +98,14 @@ class LoginController {
     }
 
     @GetMapping("/desk/")
-    String withSlash() {
+    String redirectTrailingSlash() {
         return "redirect:/desk";
     }
 
     // Answers any other path with the desk's "not found" page. The pattern leaves out /desk/static, because Spring asks
     // controllers before it looks for static files.
     @GetMapping("/desk/{first:(?!static$).+}/**")
-    String unknown() {
+    String pageNotFound() {
         throw DeskProblem.DESK_NOT_FOUND.exception("failure_page.no_page");
     }
 }

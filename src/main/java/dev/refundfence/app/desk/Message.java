@@ -52,7 +52,9 @@ record Message(String text, String english) implements Serializable {
                 : of(refused.problem());
     }
 
-    /** A translated summary of an error code, to go before its English detail. It is empty for English readers. */
+    /**
+     * A translated summary of an error code, to go before the error's English detail. It is empty in English, where the detail suffices.
+     */
     static String translatedSummary(String code) {
         return Messages.firstOf("problem." + code, "problem.other");
     }

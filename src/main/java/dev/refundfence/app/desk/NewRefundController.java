@@ -28,15 +28,15 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * The page New refund: a form, a preview, and then the request. The operation key is generated before the form is shown
- * and is part of its address, so a double click, a reload and the back button all repeat the same request.
+ * The page New refund: a form, a preview, and then the request. The refund's idempotency key is generated before the form is shown and is
+ * part of its address, so a double click, a reload and the back button all repeat the same request.
  */
 @Controller
 class NewRefundController {
 
     private static final String PATH = "/desk/new-refund";
-    private static final Pattern KEY = Pattern.compile("desk-[0-9a-f]{16}");
-    private static final int EARLIER_REFUNDS = 10;
+    private static final Pattern KEY_FORMAT = Pattern.compile("desk-[0-9a-f]{16}");
+    private static final int MAX_OTHER_REFUNDS = 10;
 
     private final RefundRequestService service;
     private final RefundSearch search;
@@ -48,12 +48,12 @@ class NewRefundController {
         this.refunds = refunds;
     }
 
-    /** The form's fields, as typed. An empty {@code caller} means whichever caller has the payment. */
+    /** The form's fields, as typed. {@code caller} is the service, such as a shop, that registered the payment; empty to search all. */
     record Form(String key, String caller, String payment, String amount, String reason) {
 
         static Form of(Map<String, String> fields) {
             String key = fields.getOrDefault("key", "");
-            if (!KEY.matcher(key).matches()) {
+            if (!KEY_FORMAT.matcher(key).matches()) {
                 throw DeskProblem.DESK_ADDRESS.exception("new_refund.damaged");
             }
             return new Form(
@@ -77,38 +77,38 @@ class NewRefundController {
                             .with("key", newKey())
                             .toUrl(PATH);
         }
-        return show(Form.of(parameters), null, model);
+        return showForm(Form.of(parameters), null, model);
     }
 
-    /** The field {@code step} is {@code change} to edit the form, {@code send} to request, or empty to preview. */
+    /** The field {@code step} is {@code change} to edit the form again, {@code send} to request the refund, or empty to preview it. */
     @PostMapping(PATH)
     String submit(
             @RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
         String step = fields.getOrDefault("step", "");
         if (step.equals("change")) {
-            return show(form, null, model);
+            return showForm(form, null, model);
         }
         StoredPayment stored;
-        OperatorRefund line;
+        OperatorRefund request;
         try {
-            stored = payment(form);
-            line = line(form, stored.payment());
+            stored = requireOnePayment(form);
+            request = toRefundRequest(form, stored.payment());
         } catch (ProblemException wrong) {
-            return show(form, Message.of(wrong.problem()), model);
+            return showForm(form, Message.of(wrong.problem()), model);
         }
-        // A form must never make two refunds. Keys are unique only for one caller, so the intake would accept this key
-        // again if the form was changed to another caller's payment.
+        // One form must never make two refunds. Keys are unique only within one calling service, so this key would be accepted again if the
+        // form was changed to another service's payment.
         RefundDetails.Refund existingRefund = existingRefund(form);
         if (existingRefund != null
-                && !(step.equals("send") && existingRefund.caller().equals(line.caller()))) {
-            return show(form, null, model);
+                && !(step.equals("send") && existingRefund.caller().equals(request.caller()))) {
+            return showForm(form, null, model);
         }
-        RequestResult result = service.request(line, !step.equals("send"), user.name());
+        RequestResult result = service.request(request, !step.equals("send"), user.name());
         if (result.status().equals("refused")) {
-            String left = user.money(stored.refundableMinor(), line.currency());
+            String left = user.money(stored.refundableMinor(), request.currency());
             Message why = Message.of(result);
-            return show(
+            return showForm(
                     form,
                     "exceeds_refundable".equals(result.code())
                             ? Message.of(message("new_refund.left", left)).prefixedWith(why.text())
@@ -121,28 +121,28 @@ class NewRefundController {
                     result.status().equals("accepted")
                             ? message("new_refund.recorded")
                             : message("new_refund.recorded_before"));
-            return "redirect:" + user.refundLink(line.caller(), line.operationKey());
+            return "redirect:" + user.refundLink(request.caller(), request.operationKey());
         }
-        return preview(form, line, stored, model);
+        return preview(form, request, stored, model);
     }
 
-    private String preview(Form form, OperatorRefund line, StoredPayment stored, Model model) {
+    private String preview(Form form, OperatorRefund request, StoredPayment stored, Model model) {
         model.addAttribute("form", form)
-                .addAttribute("line", line)
+                .addAttribute("line", request)
                 .addAttribute("stored", stored)
                 .addAttribute(
                         "earlier",
                         refunds.paidOrOpen(
-                                stored.payment().caller(), line.paymentId(), line.amountMinor(), EARLIER_REFUNDS));
+                                stored.payment().caller(), request.paymentId(), request.amountMinor(), MAX_OTHER_REFUNDS));
         return "new-refund-preview";
     }
 
-    private String show(Form form, @Nullable Message refusal, Model model) {
+    private String showForm(Form form, @Nullable Message refusal, Model model) {
         RefundDetails.Refund existingRefund = existingRefund(form);
         if (refusal != null) {
             model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(refusal));
         }
-        List<StoredPayment> matches = candidates(form);
+        List<StoredPayment> matches = matchingPayments(form);
         model.addAttribute("known", matches.size() == 1 ? matches.getFirst() : null);
         model.addAttribute("isUnknown", matches.isEmpty() && !form.payment().isEmpty());
         model.addAttribute("form", form).addAttribute("sent", existingRefund).addAttribute("callers", search.callers());
@@ -155,22 +155,22 @@ class NewRefundController {
                 .page(
                         new RefundFilter(form.key(), Set.of(), null, null, null, false, null, null, Ids.ANY),
                         null,
-                        EARLIER_REFUNDS)
+                        MAX_OTHER_REFUNDS)
                 .items()
                 .stream()
                 .map(RefundWithExtras::refund)
-                // The search ignores case, but a key in another case is another refund.
+                // The search ignores upper and lower case, but keys are case-sensitive.
                 .filter(refund -> refund.operationKey().equals(form.key()))
                 .findAny()
                 .orElse(null);
     }
 
-    private List<StoredPayment> candidates(Form form) {
+    private List<StoredPayment> matchingPayments(Form form) {
         List<StoredPayment> found = search.payments(form.payment()).stream()
                 .filter(stored -> form.caller().isEmpty()
                         || stored.payment().caller().value().equals(form.caller()))
                 .toList();
-        // The text may be one payment's own id and another's id at the provider. With a caller chosen, the own id wins,
+        // The typed id may be the caller's id of one payment and the provider's id of another. With a caller chosen, the caller's id wins,
         // because that is what the preview's form sends back.
         List<StoredPayment> own = found.stream()
                 .filter(stored -> stored.payment().paymentId().equals(form.payment()))
@@ -178,8 +178,8 @@ class NewRefundController {
         return own.isEmpty() || form.caller().isEmpty() ? found : own;
     }
 
-    private StoredPayment payment(Form form) {
-        List<StoredPayment> matches = candidates(form);
+    private StoredPayment requireOnePayment(Form form) {
+        List<StoredPayment> matches = matchingPayments(form);
         if (matches.size() != 1) {
             throw DeskProblem.DESK_FORM.exception(
                     matches.isEmpty() ? "new_refund.no_payment" : "new_refund.several_payments");
@@ -187,7 +187,7 @@ class NewRefundController {
         return matches.getFirst();
     }
 
-    private static OperatorRefund line(Form form, Payment payment) {
+    private static OperatorRefund toRefundRequest(Form form, Payment payment) {
         String currency = payment.captured().currency();
         long minor = AmountField.parseMinor(form.amount(), currency);
         if (form.reason().isEmpty()) {
@@ -197,7 +197,7 @@ class NewRefundController {
                 payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
     }
 
-    // 60 random bits, short enough to read out. A collision would pay nothing: the form would say "already sent".
+    // 60 random bits, short enough to read out. After a collision nothing would be paid twice: the form would say "already sent".
     private static String newKey() {
         return "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
     }

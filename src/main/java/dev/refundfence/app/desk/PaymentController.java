@@ -34,7 +34,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** One payment: where its money went, what is left, and the decisions about its outflows and cases. */
+/**
+ * One payment's page: where its money went and what is left. Operators decide here about its outflows (refunds, chargebacks and bank
+ * transfers) and its cases (questions such as whether the customer was paid twice).
+ */
 @Controller
 class PaymentController {
 
@@ -67,7 +70,7 @@ class PaymentController {
     ModelAndView show(
             @RequestParam String caller, @RequestParam String id, @RequestParam(defaultValue = "") String after) {
         return page(
-                subject(caller, id),
+                paymentSubject(caller, id),
                 ListFilters.of(Map.of("after", after), List.of("after")).after(),
                 DecisionForm.EMPTY);
     }
@@ -79,7 +82,7 @@ class PaymentController {
             @RequestParam Map<String, String> fields,
             CurrentUser user,
             RedirectAttributes redirect) {
-        Subject.OfPayment payment = subject(caller, id);
+        Subject.OfPayment payment = paymentSubject(caller, id);
         DecisionForm form = DecisionForm.of(fields);
         String currency = details(payment).stored().payment().captured().currency();
         try {
@@ -95,40 +98,40 @@ class PaymentController {
     private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
         // Read before the details. If the payment changes in between, the form carries the older version and is
         // refused, so nobody decides on facts that the page did not show.
-        ReviewState standing = resolutions.reviewState(payment);
-        if (standing == null) {
+        ReviewState reviewState = resolutions.reviewState(payment);
+        if (reviewState == null) {
             throw notFound();
         }
         PaymentQueries.Details details = details(payment);
         RefundSearch.Page ours =
                 refunds.page(RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
         ListFilters query = new ListFilters(Map.of("caller", payment.caller().value())).with("id", payment.paymentId());
-        List<StoredCase> cases = standing.cases().stream()
+        List<StoredCase> cases = reviewState.cases().stream()
                 .sorted(Comparator.comparing(StoredCase::accepted))
                 .limit(PAGE_SIZE)
                 .toList();
         ProposalView proposed = details.resolutions().stream()
                 .filter(proposal -> proposal.status().equals(Resolutions.WAITING))
-                .map(proposal -> ProposalView.of(proposal, standing))
+                .map(proposal -> ProposalView.of(proposal, reviewState))
                 .findAny()
                 .orElse(null);
         return new ModelAndView("payment")
                 .addObject("details", details)
                 .addObject("stored", details.stored())
-                .addObject("parts", parts(details.stored(), standing))
+                .addObject("parts", barParts(details.stored(), reviewState))
                 .addObject(
                         "canLookUp",
                         registrations.canLookUp(
                                 details.stored().payment().providerRef().provider()))
                 .addObject(
                         "disputedMinor",
-                        disputedMinor(standing, details.stored().payment().captured()))
-                .addObject("standing", standing)
-                .addObject("outflows", outflows(standing))
+                        disputedMinor(reviewState, details.stored().payment().captured()))
+                .addObject("standing", reviewState)
+                .addObject("outflows", sortedOutflows(reviewState))
                 .addObject("cases", cases)
                 .addObject("decisions", Timeline.decisions(details.resolutions()))
                 .addObject("proposed", proposed)
-                .addObject("form", form.afterRefusal(standing))
+                .addObject("form", form.afterRefusal(reviewState))
                 .addObject(
                         "refunds",
                         ours.items().stream()
@@ -142,23 +145,23 @@ class PaymentController {
     }
 
     /**
-     * The money that has left the payment, in the page's order: outflows with an open case first, then those that
-     * belong to none of our refunds, and within each group the newest first.
+     * The money that has left the payment, in the page's order: outflows about which a question is open first, then those that belong to
+     * none of our refunds, and within each group the newest first.
      */
-    private static List<OutflowEntry> outflows(ReviewState standing) {
-        Predicate<OutflowEntry> hasCase = outflow -> standing.cases().stream()
+    private static List<OutflowEntry> sortedOutflows(ReviewState reviewState) {
+        Predicate<OutflowEntry> hasCase = outflow -> reviewState.cases().stream()
                 .filter(stored -> !stored.accepted())
                 .anyMatch(stored -> Objects.equals(stored.outflow(), outflow.id())
                         || (stored.operationKey() != null
                                 && stored.operationKey().equals(outflow.operationKey())));
-        return standing.outflows().reversed().stream()
+        return reviewState.outflows().reversed().stream()
                 .sorted(Comparator.comparing((OutflowEntry outflow) -> !hasCase.test(outflow))
                         .thenComparing(outflow -> outflow.operationKey() != null))
                 .limit(PAGE_SIZE)
                 .toList();
     }
 
-    private static Subject.OfPayment subject(String caller, String id) {
+    private static Subject.OfPayment paymentSubject(String caller, String id) {
         if (!Caller.isValid(caller)) {
             throw notFound();
         }
@@ -177,7 +180,7 @@ class PaymentController {
         return DeskProblem.DESK_NOT_FOUND.exception("payment.not_found");
     }
 
-    private List<BarPart> parts(StoredPayment stored, ReviewState standing) {
+    private List<BarPart> barParts(StoredPayment stored, ReviewState reviewState) {
         Map<String, Long> outside =
                 balances
                         .outsideMoney(
@@ -186,40 +189,40 @@ class PaymentController {
                         .filter(entry -> entry.outflow().counts())
                         .collect(Collectors.toMap(
                                 entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
-        // An earlier refund that was declared with a key counts in refundedMinor like ours. Another system made it, so
-        // the bar moves it to "by others".
-        long declared = standing.outflows().stream()
+        // A refund that another system made is included in refundedMinor if the caller reported it with an operation key. The bar shows it
+        // under "by others", not among our refunds.
+        long declared = reviewState.outflows().stream()
                 .filter(entry -> entry.operationKey() != null)
                 .map(OutflowEntry::outflow)
                 .filter(outflow -> outflow.isHistory() && outflow.counts())
                 .mapToLong(outflow -> Objects.requireNonNull(outflow.amount()).minor())
                 .sum();
-        double percent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
+        double minorPerPercent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
         List<BarPart> parts = new ArrayList<>();
-        add(parts, "common.given_back", "ours", stored.refundedMinor() - declared, percent);
-        add(parts, "payment.on_its_way", "open", stored.reservedMinor(), percent);
-        add(parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + declared, percent);
+        addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - declared, minorPerPercent);
+        addBarPart(parts, "payment.on_its_way", "open", stored.reservedMinor(), minorPerPercent);
+        addBarPart(parts, "payment.by_others", "others", outside.getOrDefault("refund", 0L) + declared, minorPerPercent);
         if (outside.containsKey("transfer")) {
-            add(parts, "payment.transferred", "transfer", outside.get("transfer"), percent);
+            addBarPart(parts, "payment.transferred", "transfer", outside.get("transfer"), minorPerPercent);
         }
         if (outside.containsKey("dispute")) {
-            add(parts, "payment.lost", "lost", outside.get("dispute"), percent);
+            addBarPart(parts, "payment.lost", "lost", outside.get("dispute"), minorPerPercent);
         }
         if (outside.containsKey("unexplained")) {
-            add(parts, "payment.unexplained", "others", outside.get("unexplained"), percent);
+            addBarPart(parts, "payment.unexplained", "others", outside.get("unexplained"), minorPerPercent);
         }
-        add(parts, "payment.left", "left", stored.refundableMinor(), percent);
+        addBarPart(parts, "payment.left", "left", stored.refundableMinor(), minorPerPercent);
         return parts;
     }
 
-    private static void add(List<BarPart> parts, String label, String style, long minor, double percent) {
+    private static void addBarPart(List<BarPart> parts, String label, String style, long minor, double minorPerPercent) {
         parts.add(new BarPart(
-                label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / percent));
+                label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / minorPerPercent));
     }
 
     /** The disputed amount. A dispute of an unknown amount or in another currency counts as the whole payment. */
-    private static long disputedMinor(ReviewState standing, Money captured) {
-        long named = standing.openDisputes().stream()
+    private static long disputedMinor(ReviewState reviewState, Money captured) {
+        long named = reviewState.openDisputes().stream()
                 .mapToLong(open ->
                         open.amount() != null && open.amount().currency().equals(captured.currency())
                                 ? Math.min(open.amount().minor(), captured.minor())

@@ -23,7 +23,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Reads a payment from its provider: one that its caller never registered, or one whose page may be out of date. */
+/**
+ * Fetches a payment from its provider and registers it, so that it can be refunded although no calling service has registered it. For a
+ * registered payment it updates our records.
+ */
 @Controller
 class PaymentLookUpController {
 
@@ -40,8 +43,8 @@ class PaymentLookUpController {
     }
 
     /**
-     * The form's fields, as typed. {@code id} is the provider's id of the payment, and {@code order} the caller's, or
-     * empty.
+     * The form's fields, as typed. {@code id} is the provider's id of the payment. {@code order} is the id under which the calling service
+     * knows the payment; empty to use {@code id}.
      */
     record Form(String provider, String id, String caller, String order) {
 
@@ -58,7 +61,7 @@ class PaymentLookUpController {
         }
     }
 
-    /** No caller is chosen in advance unless there is only one, because a payment cannot be moved to another caller. */
+    /** The form preselects no calling service unless there is only one, because a payment registered for the wrong one cannot be moved. */
     @GetMapping(PATH)
     String form(@RequestParam(defaultValue = "") String id, Model model) {
         return show(new Form("", id, "", ""), model);
@@ -69,7 +72,7 @@ class PaymentLookUpController {
             @RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
         Form form = Form.of(fields);
         if (!properties.callers().containsKey(form.caller()) || !registrations.canLookUp(form.provider())) {
-            return refuse(form, Message.of(message("look_up.choose")), model);
+            return showFormWithRefusal(form, Message.of(message("look_up.choose")), model);
         }
         RegisterAnswer answer = switch (PaymentRequestValidator.parse(form.toRequest())) {
             case PaymentRequestValidator.Parsed(ValidPaymentRequest request) ->
@@ -83,7 +86,7 @@ class PaymentLookUpController {
             case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->
                 redirectToPayment(stored.payment(), "look_up.known", user, redirect);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
-                refuse(form, new Message(advice(code), Message.toSentence(message)), model);
+                showFormWithRefusal(form, new Message(advice(code), Message.toSentence(message)), model);
         };
     }
 
@@ -100,17 +103,17 @@ class PaymentLookUpController {
         return "redirect:" + user.paymentLink(caller, payment.paymentId());
     }
 
-    private String refuse(Form form, Message why, Model model) {
+    private String showFormWithRefusal(Form form, Message why, Model model) {
         model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why));
         return show(form, model);
     }
 
     private String show(Form form, Model model) {
-        Map<Boolean, List<String>> canBeAsked =
+        Map<Boolean, List<String>> byLookUpSupport =
                 providers.names().stream().sorted().collect(Collectors.partitioningBy(registrations::canLookUp));
         model.addAttribute("form", form)
-                .addAttribute("readable", canBeAsked.get(true))
-                .addAttribute("unreadable", Labels.providers(canBeAsked.getOrDefault(false, List.of())))
+                .addAttribute("readable", byLookUpSupport.get(true))
+                .addAttribute("unreadable", Labels.providers(byLookUpSupport.getOrDefault(false, List.of())))
                 .addAttribute(
                         "callers",
                         properties.callers().keySet().stream()

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proposed decision about a refund or a payment, with the warnings for its approver.
+ * One operator's decision about a refund or a payment that awaits a second operator's approval, with the warnings for that approver.
  *
- * @param outflow the movement of money that the proposal names; null if it names none
- * @param contradictsProof whether it confirms an outflow that the provider last reported as failed, or dismisses one
- *     that the provider did not
- * @param mayBeCountedTwice whether it confirms a loss that the caller has reported, although another report contradicts
- *     that loss
+ * @param outflow the refund, chargeback or transfer that the decision is about; null if it names none
+ * @param contradictsProof whether the decision confirms an outflow that the provider last reported as failed, or dismisses one that the
+ *     provider last reported otherwise
+ * @param mayBeCountedTwice whether it confirms an outflow that the calling service has reported, such as a lost dispute, although another
+ *     report contradicts that outflow
  * @param outdated whether the facts have changed since it was proposed, so that its approval would be refused
  */
 record ProposalView(
@@ -29,26 +29,26 @@ record ProposalView(
         boolean mayBeCountedTwice,
         boolean outdated) {
 
-    static ProposalView of(ResolutionRow proposal, ReviewState standing) {
+    static ProposalView of(ResolutionRow proposal, ReviewState reviewState) {
         Resolution resolution = Worded.parse(Resolution.class, proposal.resolution());
-        Optional<Outflow> named = Stream.concat(standing.outflows().stream(), standing.suspects().stream())
+        Optional<Outflow> named = Stream.concat(reviewState.outflows().stream(), reviewState.suspects().stream())
                 .map(PaymentBooks.OutflowEntry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();
-        boolean isShopsLossInDoubt = named.filter(outflow -> outflow.source() == Outflow.Source.CALLER
+        boolean isCallerReportContradicted = named.filter(outflow -> outflow.source() == Outflow.Source.CALLER
                         && outflow.status().hasContradictingHint())
                 .isPresent();
         return new ProposalView(
                 proposal,
                 named.orElse(null),
-                !isShopsLossInDoubt
+                !isCallerReportContradicted
                         && named.map(outflow -> outflow.status().proven())
                                 .filter(proven -> resolution
                                         == (proven == Status.FAILED
                                                 ? Resolution.CONFIRM_OUTFLOW
                                                 : Resolution.DISMISS_OUTFLOW))
                                 .isPresent(),
-                isShopsLossInDoubt && resolution == Resolution.CONFIRM_OUTFLOW,
-                !Objects.equals(standing.proposal(), proposal.id()));
+                isCallerReportContradicted && resolution == Resolution.CONFIRM_OUTFLOW,
+                !Objects.equals(reviewState.proposal(), proposal.id()));
     }
 }

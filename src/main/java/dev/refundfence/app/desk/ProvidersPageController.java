@@ -33,7 +33,10 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The Providers page, which shows each provider's health, pauses or resumes its sends, and reports a top-up. */
+/**
+ * The Providers page. It shows each provider's health, and lets operators pause or resume sending refunds to a provider, or report that
+ * they have added money to the balance there (a top-up).
+ */
 @Controller
 class ProvidersPageController {
 
@@ -44,8 +47,8 @@ class ProvidersPageController {
     private final ProviderControls controls;
     private final ProviderService service;
     private final BacklogCounts backlog;
-    private final LowBalances balances;
-    private final WebhookGaps gaps;
+    private final LowBalances lowBalances;
+    private final WebhookGaps webhookGaps;
     private final ReviewService reviews;
     private final PaymentQueries payments;
 
@@ -54,17 +57,17 @@ class ProvidersPageController {
             ProviderControls controls,
             ProviderService service,
             BacklogCounts backlog,
-            LowBalances balances,
-            WebhookGaps gaps,
+            LowBalances lowBalances,
+            WebhookGaps webhookGaps,
             ReviewService reviews,
             PaymentQueries payments) {
-        this.gaps = gaps;
+        this.webhookGaps = webhookGaps;
         this.reviews = reviews;
         this.providers = providers;
         this.controls = controls;
         this.service = service;
         this.backlog = backlog;
-        this.balances = balances;
+        this.lowBalances = lowBalances;
         this.payments = payments;
     }
 
@@ -72,13 +75,13 @@ class ProvidersPageController {
      * What the page shows of one provider.
      *
      * @param limit the rate limit in requests a second; null if the provider is not configured on this instance
-     * @param calls the counts of the last sixty minutes
+     * @param calls the counts of our calls to it in the last sixty minutes
      * @param onTheirWay the number of open refunds that need no operator
      * @param oldestAge how long ago the first of those was accepted
-     * @param lowBalances what waits for a top-up, by currency
-     * @param silentDisputes the payments whose dispute has long been open without a report
-     * @param refundedOutside a payment that somebody else has refunded, although the setting {@code only-refunder} says
-     *     that nobody does; null if there is none
+     * @param lowBalances the refunds that wait for a top-up, by currency
+     * @param silentDisputes the payments with an open dispute about which the provider has long reported nothing
+     * @param refundedOutside a payment that somebody else has refunded, although the setting {@code only-refunder} says that only we make
+     *     refunds; null if there is none
      */
     record Card(
             ProviderControl control,
@@ -95,7 +98,7 @@ class ProvidersPageController {
     String show(Model model) {
         Backlog now = backlog.read();
         List<HourlyCalls> calls = backlog.callsByHour();
-        List<LowBalance> missing = balances.list();
+        List<LowBalance> missing = lowBalances.list();
         Set<String> names = new TreeSet<>(providers.names());
         names.addAll(now.alerts().paused().keySet());
         model.addAttribute(
@@ -112,7 +115,7 @@ class ProvidersPageController {
         model.addAttribute("silentDays", SILENT_DISPUTE_AGE.toDays());
         model.addAttribute("most", BacklogCounts.MAX_COUNTED_JOBS);
         model.addAttribute("question", service.restoreQuestion());
-        model.addAttribute("gaps", gaps.open());
+        model.addAttribute("gaps", webhookGaps.open());
         return "providers";
     }
 
@@ -153,7 +156,7 @@ class ProvidersPageController {
                 redirect);
     }
 
-    /** {@code seen} is the start of the pause that the page showed. A later pause is not lifted. */
+    /** {@code seen} is when the pause that the page showed began. If the provider was paused again since, it stays paused. */
     @PostMapping("/desk/providers/resume")
     String resume(
             @RequestParam String provider,
@@ -168,7 +171,10 @@ class ProvidersPageController {
                 redirect);
     }
 
-    /** Confirms that the database was not restored from a backup after {@code since}, the time that the page showed. */
+    /**
+     * After all instances were off for long, refunds wait until an operator confirms here that the database was not restored from a backup
+     * after {@code since}.
+     */
     @PostMapping("/desk/providers/not-restored")
     String confirmNotRestored(
             @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
@@ -189,7 +195,7 @@ class ProvidersPageController {
                 redirect);
     }
 
-    /** A webhook gap is a period whose webhooks a failover may have lost. Accepting one takes two operators. */
+    /** Proposes to carry on although a database failover may have lost a period's webhooks (a gap). A second operator must approve. */
     @PostMapping("/desk/providers/gap/accept")
     String proposeToAcceptGap(
             @RequestParam String provider,
@@ -201,7 +207,7 @@ class ProvidersPageController {
         Runnable propose = () -> {
             var grounds = new Proposal.Justification(
                     ResolutionBody.requireText("evidence", evidence), ResolutionBody.requireText("reason", reason));
-            ReviewService.outcome(gaps.propose(provider, version, grounds, user.name()));
+            ReviewService.outcome(webhookGaps.propose(provider, version, grounds, user.name()));
         };
         return runAndRedirect(message("gap.now_proposed"), propose, user, redirect);
     }

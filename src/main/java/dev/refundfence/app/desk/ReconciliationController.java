@@ -44,8 +44,8 @@ class ReconciliationController {
     static final String UPLOAD = "/desk/reconciliation/file";
 
     private static final String STATEMENT = "/desk/reconciliation/statement";
-    private static final int ROWS_OF_EACH_KIND = 15;
-    private static final int ROWS_OF_ONE_KIND = 100;
+    private static final int OVERVIEW_ROWS_PER_KIND = 15;
+    private static final int SINGLE_KIND_PAGE_SIZE = 100;
 
     private final Settlements settlements;
 
@@ -82,7 +82,7 @@ class ReconciliationController {
             Count count, List<Difference> rows, @Nullable String more) {}
 
     @GetMapping("/desk/reconciliation")
-    String files(CurrentUser user, Model model) {
+    String listFiles(CurrentUser user, Model model) {
         model.addAttribute("yesterday", FindController.shortcuts(user).get("yesterday"));
         model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newest());
         return "reconciliation";
@@ -121,7 +121,7 @@ class ReconciliationController {
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
                     .addAttribute("doubtful", refused.problem().code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
-            return files(user, model);
+            return listFiles(user, model);
         }
     }
 
@@ -185,20 +185,20 @@ class ReconciliationController {
     }
 
     private static List<Section> sections(Statement statement, View view) {
-        boolean isOne = view.kind() != null;
-        int skip = isOne && view.skip() != null ? Math.max(0, view.skip()) : 0;
+        boolean isSingleKind = view.kind() != null;
+        int skip = isSingleKind && view.skip() != null ? Math.max(0, view.skip()) : 0;
         List<Section> sections = new ArrayList<>();
         for (Count count : statement.counts()) {
-            if (isOne && !count.name().equals(view.kind())) {
+            if (isSingleKind && !count.name().equals(view.kind())) {
                 continue;
             }
             List<Difference> rows = statement.differences().stream()
                     .filter(difference -> difference.name().equals(count.name()))
                     .skip(skip)
-                    .limit(isOne ? ROWS_OF_ONE_KIND : ROWS_OF_EACH_KIND)
+                    .limit(isSingleKind ? SINGLE_KIND_PAGE_SIZE : OVERVIEW_ROWS_PER_KIND)
                     .toList();
             boolean hasMore = (long) skip + rows.size() < count.count() - count.notListed();
-            View next = new View(view.id(), view.since(), count.name(), isOne ? skip + rows.size() : null);
+            View next = new View(view.id(), view.since(), count.name(), isSingleKind ? skip + rows.size() : null);
             sections.add(new Section(count, rows, hasMore ? next.link() : null));
         }
         return sections;

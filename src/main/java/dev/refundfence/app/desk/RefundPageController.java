@@ -33,7 +33,7 @@ class RefundPageController {
         this.namespace = namespace;
     }
 
-    /** Events after {@code seen} are marked as new. */
+    /** {@code seen} is the time of the newest timeline event that the user saw before. Later events are marked as new. */
     @GetMapping("/desk/refund")
     String show(
             @RequestParam String caller,
@@ -46,8 +46,8 @@ class RefundPageController {
                 .addAttribute("summary", RefundSummary.of(view, user))
                 .addAttribute("changes", seen == null ? List.of() : view.eventsAfter(seen))
                 .addAttribute("dashboard", views.dashboard(view))
-                // A refund that was never claimed may have no workflow yet.
-                .addAttribute("workflow", view.refund().attempt() > 0 ? workflow(RefundViews.key(caller, key)) : null)
+                // A refund on which no worker has begun (attempt 0) may have no Temporal workflow to link to.
+                .addAttribute("workflow", view.refund().attempt() > 0 ? workflowUrl(RefundViews.key(caller, key)) : null)
                 .addAttribute("poll", pollUrl(view));
         ResolutionRow proposal = view.proposal();
         if (proposal != null) {
@@ -76,7 +76,7 @@ class RefundPageController {
     }
 
     /** The address of the refund's workflow in Temporal's UI; null if no UI is configured. */
-    private @Nullable String workflow(RefundKey key) {
+    private @Nullable String workflowUrl(RefundKey key) {
         String ui = properties.desk().temporalUi().replaceFirst("/$", "");
         return ui.isEmpty()
                 ? null

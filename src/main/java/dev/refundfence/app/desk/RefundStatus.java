@@ -10,13 +10,13 @@ import dev.refundfence.rules.TransitionCause;
 import dev.refundfence.store.batch.Batch;
 
 /**
- * Where a refund's money is. The page's headline, both answers to the customer and the next step come from this one
- * value, so they cannot contradict each other. The message about a review reason only says why an operator is needed,
- * and never whether the refund was paid.
+ * Where a refund's money is. The page's headline, its suggested answers to the customer ("Where is my money?", "When do I get it?") and the
+ * staff's next step all come from this one value, so they cannot contradict each other. The message about a review reason only says why an
+ * operator is needed, and never whether the refund was paid.
  *
- * <p>The stored state is not enough. Example: two refunds are in review because the provider has captured less than the
- * caller has registered. One was stopped before its first send, and is {@link #IN_REVIEW_UNPAID}. The other was stopped
- * after a send whose reply was lost, and is {@link #IN_REVIEW_UNKNOWN}.
+ * <p>The stored state is not enough. Example: two refunds are in review because the provider has captured less than the shop told us. One
+ * was stopped before it was sent to the provider, and is {@link #IN_REVIEW_UNPAID}. The other was sent and the reply was lost, so it is
+ * {@link #IN_REVIEW_UNKNOWN}.
  */
 enum RefundStatus implements Worded {
     // Open, and certainly not paid.
@@ -57,7 +57,7 @@ enum RefundStatus implements Worded {
     /** The badge's CSS class. */
     public final String tone;
 
-    /** The message key of what staff do next, unless a review reason or a hold has more exact advice. */
+    /** The message key of the staff's next step. If the refund waits for a reason that has its own advice, that advice is shown instead. */
     final String nextStep;
 
     RefundStatus(String tone, String nextStep) {
@@ -72,13 +72,16 @@ enum RefundStatus implements Worded {
         return switch (view.state()) {
             case READY, RUNNING, MANUAL_REVIEW -> ofOpen(view);
             case SUCCEEDED -> ofPaid(view, view.isDeclared() ? REFUNDED_EARLIER : REFUNDED);
-            case FAILED -> ofEnded(view, FAILED);
-            case RETURNED -> ofEnded(view, RETURNED);
-            case CANCELLED -> ofEnded(view, CANCELLED);
+            case FAILED -> ofClosedUnpaid(view, FAILED);
+            case RETURNED -> ofClosedUnpaid(view, RETURNED);
+            case CANCELLED -> ofClosedUnpaid(view, CANCELLED);
         };
     }
 
-    /** The status of a refund that our records count as paid: {@code recorded}, unless an open case questions that. */
+    /**
+     * The status of a refund that our records show as paid: {@code recorded}, unless later reports have raised doubts for operators to
+     * check.
+     */
     private static RefundStatus ofPaid(RefundView view, RefundStatus recorded) {
         if (view.hasOpenCase(CaseReason.NOT_PAID_AFTER_ALL) || view.hasOpenCase(CaseReason.HINT_UNPROVEN)) {
             return IN_REVIEW_UNKNOWN;
@@ -88,7 +91,7 @@ enum RefundStatus implements Worded {
         return differs && view.isPaidByProvider() ? REPORTED_PAID : recorded;
     }
 
-    private static RefundStatus ofEnded(RefundView view, RefundStatus recorded) {
+    private static RefundStatus ofClosedUnpaid(RefundView view, RefundStatus recorded) {
         if (TransitionCause.PAID_ANOTHER_WAY.word().equals(view.refund().failureCode())) {
             return ofPaid(view, view.hadTransition(TransitionCause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
         }
@@ -111,7 +114,7 @@ enum RefundStatus implements Worded {
         if (view.hasOutflow(Outflow.Kind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
-        // For lack of funds the provider has refused the refund for now, or has queued it. Either way it is unpaid.
+        // Our balance at the provider is too low, so it has refused the refund for now or has queued it. Either way it is unpaid.
         if (view.waitsForTopUp() && !view.mayHaveLostSend()) {
             return unlessPaidOtherwise(view, AWAITING_FUNDS);
         }
@@ -146,7 +149,7 @@ enum RefundStatus implements Worded {
         String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
-            // These stops are no delay: the pause has ended, or the wait is a normal step before a send.
+            // These reasons for not calling the provider are not shown as a delay: the pause has ended, or the wait is normal.
             case PAUSED, DAILY_BATCH, PAYMENT_UNREAD -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;

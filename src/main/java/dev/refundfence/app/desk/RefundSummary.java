@@ -30,18 +30,18 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         .replace(' ', '\u00a0'),
                 Labels.failureReason(refund.failureCode()));
         String cause = view.cause();
-        // The general advice for a returned refund is to pay it again. That is wrong if other money has reached the
-        // customer, so the status decides the next step there.
+        // The general advice for a refund whose money came back is to pay it again. That is wrong if the customer was paid in another way,
+        // so for such a refund the status decides the next step.
         boolean hasAdvice = cause != null && !cause.equals(WaitingRefunds.RETURNED);
         return new RefundSummary(
                 status,
                 where,
-                Messages.sentences(message("when." + status.word()), detail(status, view, user)),
+                Messages.sentences(message("when." + status.word()), timeOrReferenceText(status, view, user)),
                 message(hasAdvice ? "advice." + cause : status.nextStep));
     }
 
     /** The time or the reference that the customer can use; empty if there is none. */
-    private static String detail(RefundStatus status, RefundView view, CurrentUser user) {
+    private static String timeOrReferenceText(RefundStatus status, RefundView view, CurrentUser user) {
         Instant due = view.refund().nextRunAt();
         String reference = view.refund().bankReference();
         return switch (status) {
@@ -57,8 +57,8 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                         "summary.deadline",
                         Objects.requireNonNull(view.bankDetailsWait()).until(),
                         user);
-            // An earlier refund's own timestamps may say when it was declared. Only its outflow has the day it was
-            // made.
+            // For a refund that another system made, our timestamps may only say when the shop told us of it. The record of the payout (the
+            // outflow) has the day on which it was made.
             case REFUNDED_EARLIER ->
                 view.standing().outflows().stream()
                         .flatMap(own -> Stream.ofNullable(own.outflow().createdNoLaterThan()))

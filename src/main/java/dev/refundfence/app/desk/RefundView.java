@@ -33,9 +33,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view model of one refund: the facts that its pages show. Templates call the public methods.
+ * The view model of one refund: the facts that its pages show. Templates call the public methods. An outflow is a refund, chargeback or
+ * bank transfer from the payment to its customer. A case is a question about outflows that operators must answer. A send is our call that
+ * asks the provider to pay. A proposal is an operator's decision that awaits a second operator's approval.
  *
- * @param standing the facts on which a decision is based, with their version
+ * @param standing the facts on which an operator's decision is based, with their version
  * @param inboxItem the refund's entry in the inbox; null if it waits for no operator
  * @param isPaused whether sends to its provider are paused
  * @param batchState null unless the refund belongs to a batch
@@ -56,15 +58,15 @@ record RefundView(
         List<Event> otherRefunds,
         List<Event> events) {
 
-    // Keeps the page small. The payment's page has more.
+    // Caps the lists of the payment's other outflows and refunds, to keep the page small. The payment's page lists more.
     private static final int MAX_LISTED = 20;
 
     /**
      * What the desk shows beside a refund's {@link RefundDetails}.
      *
-     * @param reason the caller's free text; null if none
+     * @param reason the requester's free text; null if none
      * @param providerPaymentId the provider's id of the payment; null if the payment is not registered
-     * @param handled how an operator dealt with the refund's return; null if nobody has
+     * @param handled the audit entry in which an operator says what was done after the refund's money came back; null if there is none
      */
     public record Background(
             @Nullable String reason, @Nullable String providerPaymentId, AuditLog.@Nullable Entry handled) {}
@@ -86,7 +88,9 @@ record RefundView(
         return RefundState.of(refund().state());
     }
 
-    /** The review reason, case reason or hold for which the refund waits, as the inbox names it; null if none. */
+    /**
+     * Why the refund waits, as the inbox names it, such as {@code paid_twice} or {@code held_approval}; null if there is no such reason.
+     */
     public @Nullable String cause() {
         if (inboxItem != null) {
             return inboxItem.reason();
@@ -135,7 +139,7 @@ record RefundView(
         }
         if (isUnpaid()
                 && !isPaidByProvider()
-                && standing.outflows().stream().anyMatch(own -> own.outflow().counts() && !isOnlyProposed(own))) {
+                && standing.outflows().stream().anyMatch(own -> own.outflow().counts() && !isTransferAwaitingApproval(own))) {
             return "paid_otherwise.reported";
         }
         if (isInReviewFor(ReviewReason.REFUSAL_UNCLEAR)) {
@@ -147,7 +151,7 @@ record RefundView(
         return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? null : "paid_otherwise.possibly";
     }
 
-    private boolean isOnlyProposed(OutflowEntry own) {
+    private boolean isTransferAwaitingApproval(OutflowEntry own) {
         ResolutionRow proposal = proposal();
         return proposal != null
                 && own.outflow().kind() == Outflow.Kind.TRANSFER
@@ -155,7 +159,7 @@ record RefundView(
     }
 
     /**
-     * The payment's other outflows that may already have paid this refund's debt. The largest come first, so that small
+     * The payment's other outflows that may already have paid the customer what this refund is for. The largest come first, so that small
      * ones cannot push them off the page.
      */
     public List<OutflowEntry> suspects() {
@@ -177,17 +181,17 @@ record RefundView(
 
     /** Whether the refund's {@link #cause} is an open case, which is decided on the payment's page. */
     public boolean waitsForCase() {
-        return standing.cases().stream().anyMatch(stored -> !stored.accepted() && isCause(stored));
+        return standing.cases().stream().anyMatch(stored -> !stored.accepted() && isInboxCause(stored));
     }
 
     /** The open cases other than the one that is the refund's {@link #cause}. */
     public List<ReviewState.StoredCase> furtherCases() {
         return standing.cases().stream()
-                .filter(stored -> !stored.accepted() && !isCause(stored))
+                .filter(stored -> !stored.accepted() && !isInboxCause(stored))
                 .toList();
     }
 
-    private boolean isCause(ReviewState.StoredCase stored) {
+    private boolean isInboxCause(ReviewState.StoredCase stored) {
         return inboxItem != null
                 && proposal() == null
                 && inboxItem.reason().equals(stored.reason().word());
@@ -198,8 +202,8 @@ record RefundView(
      * keys, and is still open or was looked up after the send.
      */
     public @Nullable TotalsAroundSend totalsAroundSend() {
-        TotalsAroundSend reads = TotalsAroundSend.of(details);
-        return reads == null || (reads.newest() == null && state().isClosed()) ? null : reads;
+        TotalsAroundSend totals = TotalsAroundSend.of(details);
+        return totals == null || (totals.newest() == null && state().isClosed()) ? null : totals;
     }
 
     public boolean isInReview() {
@@ -214,7 +218,9 @@ record RefundView(
         return standing.cases().stream().anyMatch(stored -> !stored.accepted() && stored.reason() == reason);
     }
 
-    /** Whether an outflow of this kind is counted as paying this refund, confirmed or not. */
+    /**
+     * Whether an outflow of this kind, confirmed or only reported, is recorded as paying this refund and has not failed or been dismissed.
+     */
     boolean hasOutflow(Outflow.Kind kind) {
         return outflows(kind).findAny().isPresent();
     }
@@ -235,7 +241,7 @@ record RefundView(
         return confirmedByProvider().anyMatch(own -> !own.isPending());
     }
 
-    /** What the provider has confirmed, or else what was booked, or else what was requested. */
+    /** The amount that the provider has confirmed, or else the amount that we recorded as paid, or else the requested amount. */
     Money paidAmount() {
         return confirmedByProvider()
                 .flatMap(own -> Stream.ofNullable(own.amount()))
@@ -251,8 +257,8 @@ record RefundView(
 
     /** Whether the provider has accepted this refund and not finished it. */
     boolean isPending() {
-        // A provider without keys reports "pending" for the whole payment, even if the pending refund is somebody
-        // else's.
+        // A provider without idempotency keys reports "pending" for the whole payment, even if somebody else made the pending refund. So
+        // that reply applies only if the provider gave this refund an id or answered our send with "pending".
         boolean isOurs =
                 refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
         return confirmedByProvider().anyMatch(Outflow::isPending)
@@ -292,14 +298,14 @@ record RefundView(
         return details.claims().stream().filter(claim -> claim.kind().equals("send") && claim.calledAt() != null);
     }
 
-    /** Whether another system made this refund, and its caller has declared it as an earlier refund of the payment. */
+    /** Whether another system made this refund, and the calling service only told us of it when it registered the payment. */
     public boolean isDeclared() {
         return hadTransition(TransitionCause.DECLARED);
     }
 
     /**
-     * The provider's newest verified answer; null if there is none, or if it names no amount. Lines of settlement files
-     * are left out, because any reviewer can upload a file of their own making.
+     * The provider's newest verified answer; null if there is none, or if it names no amount. Lines of settlement files are left out,
+     * because any reviewer could upload a forged file.
      */
     public @Nullable Observation providerReport() {
         return details.evidence().reversed().stream()
@@ -310,7 +316,7 @@ record RefundView(
     }
 
     /**
-     * Whether the waiting proposal disagrees with the provider: it books an id or an amount that the provider has not
+     * Whether the proposal disagrees with the provider: it records the refund as paid with an id or an amount that the provider has not
      * reported, or treats the refund as unpaid although the provider's answer suggests otherwise.
      */
     public boolean contradictsReport() {
@@ -322,13 +328,13 @@ record RefundView(
         boolean deniesPayment = List.of(
                         Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
                 .contains(Worded.parse(Resolution.class, proposal.resolution()));
-        TotalsAroundSend reads = totalsAroundSend();
-        if (reads != null && reads.newest() != null && isInReview()) {
+        TotalsAroundSend totals = totalsAroundSend();
+        if (totals != null && totals.newest() != null && isInReview()) {
             return proposal.providerRefundId() != null
-                    ? !reads.mayIncludeOurRefund()
-                            || reads.isUnsettled()
-                            || !hasAmount(proposal, reads.sentMinor(), refund().currency())
-                    : deniesPayment && (reads.mayIncludeOurRefund() || reads.isUnsettled());
+                    ? !totals.mayIncludeOurRefund()
+                            || totals.isUnsettled()
+                            || !hasAmount(proposal, totals.sentMinor(), refund().currency())
+                    : deniesPayment && (totals.mayIncludeOurRefund() || totals.isUnsettled());
         }
         if (proposal.providerRefundId() == null) {
             return deniesPayment
@@ -347,7 +353,7 @@ record RefundView(
     /** The newest line of a settlement file that has another amount than our records; null if there is none. */
     public @Nullable Observation differingLine() {
         Money recorded = recordedAmount();
-        // A line in another currency may be a converted payout, so it counts only if it was stored as a mismatch.
+        // A line in another currency may just be a converted payout, so it is shown only if it was stored as a mismatch.
         return details.evidence().reversed().stream()
                 .filter(RefundView::hasAmount)
                 .filter(seen -> seen.kind().equals("settlement")
@@ -379,7 +385,7 @@ record RefundView(
         return standing.offered().stream().anyMatch(choice -> choice.resolution() == Resolution.PAID_ANOTHER_WAY);
     }
 
-    /** Whether the refund has failed or was returned, and was not paid in another way. */
+    /** Whether the refund has failed or its money came back to us, and the customer was not paid in another way. */
     public boolean isUnpaid() {
         return (state() == RefundState.FAILED || state() == RefundState.RETURNED)
                 && !TransitionCause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());

@@ -37,9 +37,9 @@ final class RefundViews {
     private final Payments payments;
     private final AuditLog log;
     private final Resolutions resolutions;
-    private final WorkList work;
+    private final WorkList workList;
     private final ProviderControls controls;
-    private final QueuePositions places;
+    private final QueuePositions queuePositions;
     private final Batches batches;
     private final RefundsProperties properties;
 
@@ -48,9 +48,9 @@ final class RefundViews {
             Payments payments,
             AuditLog log,
             Resolutions resolutions,
-            WorkList work,
+            WorkList workList,
             ProviderControls controls,
-            QueuePositions places,
+            QueuePositions queuePositions,
             Batches batches,
             RefundsProperties properties) {
         this.properties = properties;
@@ -58,9 +58,9 @@ final class RefundViews {
         this.payments = payments;
         this.log = log;
         this.resolutions = resolutions;
-        this.work = work;
+        this.workList = workList;
         this.controls = controls;
-        this.places = places;
+        this.queuePositions = queuePositions;
         this.batches = batches;
     }
 
@@ -69,7 +69,7 @@ final class RefundViews {
         RefundKey key = key(caller, operationKey);
         // Read before the details. If the refund changes in between, a form carries the older version and is refused,
         // so nobody decides on facts that the page did not show.
-        ReviewState standing = standing(key);
+        ReviewState reviewState = standing(key);
         RefundDetails details = refunds.details(key);
         if (details == null) {
             throw notFound();
@@ -83,18 +83,18 @@ final class RefundViews {
         boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
         return new RefundView(
                 details,
-                standing,
+                reviewState,
                 background,
-                work.find(key),
+                workList.find(key),
                 controls.get(refund.provider()).sendsPaused(),
                 Optional.ofNullable(refund.batchId())
                         .flatMap(batches::find)
                         .map(Batch::state)
                         .orElse(null),
-                places.find(refund),
+                queuePositions.find(refund),
                 mayHaveLostSend,
                 others,
-                Timeline.of(details, standing, background, others, user));
+                Timeline.of(details, reviewState, background, others, user));
     }
 
     private Background background(RefundKey key) {
@@ -118,11 +118,11 @@ final class RefundViews {
     }
 
     ReviewState standing(RefundKey key) {
-        ReviewState standing = resolutions.reviewState(new Subject.OfRefund(key));
-        if (standing == null) {
+        ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
+        if (reviewState == null) {
             throw notFound();
         }
-        return standing;
+        return reviewState;
     }
 
     /** Reads only the refund's own row; null if there is no such refund. */

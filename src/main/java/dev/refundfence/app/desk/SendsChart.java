@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record SendsChart(List<HourlyCalls> hours) {
 
     private static final int HOURS = 24;
-    private static final int STEP = 10;
+    private static final int WIDTH_PER_HOUR = 10;
     private static final double HEIGHT = 40;
 
     /**
@@ -35,7 +35,7 @@ record SendsChart(List<HourlyCalls> hours) {
     // A bar is at least one unit high, so that one failure among thousands of sends still shows.
     private Bar bar(String kind, HourlyCalls hour, int count) {
         double height = count == 0 ? 0 : Math.max(1, HEIGHT * count / most());
-        return new Bar(kind, (HOURS - 1 - hour.hoursAgo()) * STEP, HEIGHT - height, height, hour);
+        return new Bar(kind, (HOURS - 1 - hour.hoursAgo()) * WIDTH_PER_HOUR, HEIGHT - height, height, hour);
     }
 
     public int most() {

@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** Merges a refund's calls, answers, changes and decisions into one list in plain words. */
+/** Merges our calls to the provider about a refund, the provider's reports, the state changes and operators' decisions into one list. */
 final class Timeline {
 
     // These limits keep the page small. The operator API returns the full history.
     private static final int MAX_EVENTS = 60;
     private static final int MAX_DECISIONS = 20;
-    private static final int MAX_PAYLOADS = 8;
+    private static final int MAX_SHOWN_PAYLOADS = 8;
     private static final int MAX_PAYLOAD_LENGTH = 1_000;
 
     /**
@@ -61,7 +61,7 @@ final class Timeline {
 
     /** A refund's timeline, oldest first and never empty. */
     static List<Event> of(
-            RefundDetails details, ReviewState standing, Background background, List<Event> others, CurrentUser user) {
+            RefundDetails details, ReviewState reviewState, Background background, List<Event> others, CurrentUser user) {
         Timeline timeline = new Timeline(details, user);
         Refund refund = details.refund();
         boolean isDeclared = details.transitions().stream()
@@ -77,14 +77,14 @@ final class Timeline {
         details.claims().forEach(timeline::addCall);
         List<Observation> evidence = details.evidence();
         for (int i = 0; i < evidence.size(); i++) {
-            timeline.addObservation(evidence.get(i), i >= evidence.size() - MAX_PAYLOADS);
+            timeline.addObservation(evidence.get(i), i >= evidence.size() - MAX_SHOWN_PAYLOADS);
         }
         others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(timeline.events::add);
-        standing.suspects().forEach(entry -> timeline.addSuspect(entry.outflow()));
+        reviewState.suspects().forEach(entry -> timeline.addOtherPayout(entry.outflow()));
         timeline.events.addAll(decisions(details.resolutions()));
 
         details.transitions().forEach(timeline::addTransition);
-        for (ReviewState.StoredCase stored : standing.cases()) {
+        for (ReviewState.StoredCase stored : reviewState.cases()) {
             timeline.add(
                     stored.since(), "warn", message("cause." + stored.reason().word()), null);
         }
@@ -92,7 +92,7 @@ final class Timeline {
         if (handled != null) {
             timeline.add(handled.at(), "", message("timeline.handled", handled.operator()), handled.reason());
         }
-        return timeline.shortened();
+        return timeline.sortedAndCapped();
     }
 
     /** One event for each refund in {@code ofPayment}, except the one that {@code details} describes. */
@@ -113,7 +113,7 @@ final class Timeline {
                                 + state);
             }
         }
-        return timeline.shortened();
+        return timeline.sortedAndCapped();
     }
 
     private void addCall(Claim claim) {
@@ -121,16 +121,16 @@ final class Timeline {
         if (called == null) {
             return;
         }
-        Long baseline = claim.kind().equals("send") ? claim.refundedMinor() : null;
+        Long refundedBefore = claim.kind().equals("send") ? claim.refundedMinor() : null;
         add(
                 called,
                 "",
                 message(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider),
-                baseline == null
+                refundedBefore == null
                         ? null
                         : message(
                                 "timeline.baseline",
-                                user.money(baseline, details.refund().currency())));
+                                user.money(refundedBefore, details.refund().currency())));
         boolean answered =
                 details.evidence().stream().anyMatch(seen -> Objects.equals(seen.attempt(), claim.attempt()));
         if (!answered && claim.endedAt() != null) {
@@ -143,7 +143,7 @@ final class Timeline {
     }
 
     private void addObservation(Observation seen, boolean withPayload) {
-        Long total = totalRead(seen);
+        Long total = refundedTotalIn(seen);
         String outcome = total != null && Messages.exists("total." + seen.outcome())
                 ? message(
                         "total." + seen.outcome(),
@@ -164,7 +164,7 @@ final class Timeline {
                 ? user.money(seen.amountMinor(), seen.currency())
                 : null;
 
-        // A look-up that read the payment's total has its amount in the title, and its refund id may be a placeholder.
+        // If this call read the payment's refunded total, the title shows that amount, and the refund id may be made up. So show neither.
         String detail = total == null ? join(" · ", amount, seen.providerRefundId()) : "";
         String payload = withPayload ? StringUtils.truncate(seen.payload(), MAX_PAYLOAD_LENGTH) : null;
         String explanation = Objects.requireNonNullElse(seen.reason(), "");
@@ -175,8 +175,11 @@ final class Timeline {
         return Stream.of(first, second).filter(StringUtils::hasLength).collect(Collectors.joining(separator));
     }
 
-    /** The payment's refunded total that this look-up has read, at a provider without keys; otherwise null. */
-    private @Nullable Long totalRead(Observation seen) {
+    /**
+     * The payment's refunded total that the provider gave in this reply to a status check. Only read at providers without idempotency keys;
+     * otherwise null.
+     */
+    private @Nullable Long refundedTotalIn(Observation seen) {
         return details.claims().stream()
                 .filter(claim -> !claim.kind().equals("send") && Objects.equals(seen.attempt(), claim.attempt()))
                 .flatMap(claim -> Stream.ofNullable(claim.refundedMinor()))
@@ -184,9 +187,9 @@ final class Timeline {
                 .orElse(null);
     }
 
-    private void addSuspect(Outflow outflow) {
+    private void addOtherPayout(Outflow outflow) {
         Instant since = outflow.countedAt();
-        // Declared earlier refunds are left out: their time is that of the declaration, not of the payment.
+        // Refunds that another system made and the shop only reported are left out: their time is that of the report, not of the payout.
         if (!outflow.isHistory()
                 && since != null
                 && since.isAfter(details.refund().createdAt())) {
@@ -199,8 +202,8 @@ final class Timeline {
         List<Event> events = new ArrayList<>();
         for (ResolutionRow decided :
                 resolutions.subList(Math.max(0, resolutions.size() - MAX_DECISIONS), resolutions.size())) {
-            // For the approval of a new refund, only the approval is added. The timeline already shows the proposal as
-            // the request, and a rejection as the cancel.
+            // A new refund that needs approval is stored as a proposal to send it. Only its approval gets an event here: the proposal
+            // already appears as the refund's request, and a rejection as its cancellation.
             if (decided.resolution().equals(Resolution.SEND_WORD)) {
                 if (decided.approvedAt() != null) {
                     events.add(new Event(
@@ -250,7 +253,7 @@ final class Timeline {
             }
             case "taken_over", "reopened", "send_again" -> add(change.at(), "", message(title), null);
             default -> {
-                // The request, the calls and the decisions already show the other changes.
+                // Other changes get no event, because the events of the request, the provider calls and the decisions already show them.
             }
         }
     }
@@ -259,7 +262,7 @@ final class Timeline {
         events.add(new Event(at, tone, title, detail == null ? "" : detail));
     }
 
-    private List<Event> shortened() {
+    private List<Event> sortedAndCapped() {
         events.sort(Comparator.comparing(Event::at));
         if (events.size() > MAX_EVENTS) {
             List<Event> middle = events.subList(MAX_EVENTS / 4, events.size() - MAX_EVENTS * 3 / 4);

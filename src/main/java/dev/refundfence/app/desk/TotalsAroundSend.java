@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment's refunded total before and after our send, at a provider without idempotency keys. Such a provider shows
- * no single refunds, so the difference is all the evidence there is. Amounts are in minor units. Templates call the
- * public methods.
+ * A payment's refunded total as its provider reported it before and after our send (the request to pay a refund). A provider without
+ * idempotency keys lists no single refunds, so the rise is the only evidence of whether it paid ours. Amounts are in minor units. Templates
+ * call the public methods.
  *
  * @param newest the latest total; null if the payment has not been read since the send
- * @param bookingId the id to record as the provider's refund id if an operator books the refund as paid
+ * @param bookingId the id to record as the provider's refund id if an operator decides that the refund was paid
  */
 record TotalsAroundSend(
         Reading before,
@@ -43,21 +43,21 @@ record TotalsAroundSend(
                         && !claim.kind().equals("send")
                         && claim.refundedMinor() != null)
                 .findFirst()
-                .map(claim -> total(claim, Objects.requireNonNullElse(claim.calledAt(), claim.claimedAt())))
+                .map(claim -> toReading(claim, Objects.requireNonNullElse(claim.calledAt(), claim.claimedAt())))
                 .orElse(null);
         return new TotalsAroundSend(
-                total(send, send.claimedAt()),
+                toReading(send, send.claimedAt()),
                 Objects.requireNonNull(send.calledAt()),
                 details.refund().amountMinor(),
                 newest,
                 bookingId(details));
     }
 
-    private static Reading total(Claim claim, Instant at) {
+    private static Reading toReading(Claim claim, Instant at) {
         return new Reading(Objects.requireNonNull(claim.refundedMinor()), at, "pending".equals(claim.outcome()));
     }
 
-    // Prefers an id that the provider gave to our send, then one that a look-up has guessed, then a placeholder.
+    // Prefers the id that the provider gave our refund, then that of a refund which may be ours, then a placeholder made from our key.
     private static String bookingId(RefundDetails details) {
         return Stream.concat(
                         Stream.ofNullable(details.refund().providerRefundId()),
@@ -84,7 +84,7 @@ record TotalsAroundSend(
         return riseMinor() >= sentMinor;
     }
 
-    /** What the difference means, as a message key. */
+    /** The key of the message that tells the operator what the change of the total says about our refund. */
     public String messageKey() {
         if (newest == null) {
             return "reads.none_since";

@@ -47,7 +47,7 @@ class UploadConfiguration {
                 : null;
     }
 
-    /** Compares the decoded path, as the servlet container does, so that no encoding of it escapes the check. */
+    /** Compares the decoded path, as the servlet container does, so that a percent-encoded URL is recognized as an upload too. */
     static boolean isUpload(HttpServletRequest request) {
         return !request.getMethod().equals("GET") && PATHS.contains(request.getServletPath());
     }

@@ -1,4 +1,4 @@
-/** The desk's pages, for operators with a browser. */
+/** The desk: the web application in which operators find, request, approve and decide refunds. */
 @NullMarked
 package dev.refundfence.app.desk;
 
