@@ -16,17 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param header the cells of the file's first row
  * @param format the file's column separator
  * @param pause null unless the batch is paused
- * @param note why the batch is paused or cancelled, or why its check is waiting; null otherwise. It may quote a person,
- *     so keep it out of logs
+ * @param note why the batch is paused or cancelled, or why its check is waiting; null otherwise. It may quote a person, so keep it out of
+ *     logs
  * @param lines how many lines the file has, without its header
  * @param checkedLines how many lines have been checked
  * @param acceptedLines how many lines have been turned into refunds, or skipped as not payable
- * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is
- *     checked
- * @param digest a hash of the file and its sums, which the request to start must quote; null until the batch is checked
- * @param approvedBy null until the approval, and if its caller has started it
+ * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked
+ * @param digest a hash of the file and its sums. The request to start must repeat it, to show which preview was seen; null until the batch
+ *     is checked
+ * @param approvedBy the approving operator; null before the approval, and for a batch that its caller has started
  * @param changedBy who made the last change of state: an operator, {@code caller NAME}, or the application
- * @param endedAt null while a line is open. A cancelled batch ends when the refunds that were already sent have ended
+ * @param endedAt null until every line has a final outcome. A cancelled batch ends when the refunds that were already sent have ended
  */
 public record Batch(
         long id,
@@ -73,9 +73,9 @@ public record Batch(
         OPERATOR,
         /** Its caller paused it. */
         CALLER,
-        /** Six of its first ten refunds failed, or went to review, for the same cause. The note names it. */
+        /** Six of its first ten refunds failed, or went to review, for the same cause. The batch's note names that cause. */
         EARLY_FAILURES,
-        /** The merchant's balance ran out at the provider that the note names. A reported top-up resumes it. */
+        /** The merchant's balance ran out at the provider that the note names. The batch resumes when a top-up is reported. */
         LOW_BALANCE,
         /**
          * The next line would exceed the caller's daily limit. Refunds that were already accepted are still sent, and

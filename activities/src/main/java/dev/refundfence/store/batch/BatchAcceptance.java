@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * twice, or after a pause. Thread-safe.
  */
 record BatchAcceptance(Transactions transactions, RefundIntake intake) {
-    // A chunk locks all its payments. Other refunds of them wait for its commit: about a tenth of a second.
-    private static final int CHUNK = 200;
+    // A chunk locks all its payments. Other refunds of those payments wait for its commit, which takes about a tenth of a second.
+    private static final int LINES_PER_CHUNK = 200;
 
     /**
      * Accepts the next chunk of lines. Returns whether {@code accepted_lines} has advanced.
@@ -55,7 +55,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             recordRefusedRequests(batch.getCaller(), lines);
         }
         List<RefundIntake.BatchRequest> requests =
-                payable.stream().map(line -> request(batch, line)).toList();
+                payable.stream().map(line -> toRefundRequest(batch, line)).toList();
         return transactions.run(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
             if (!row.getAcceptedLines().equals(batch.getAcceptedLines())
@@ -64,7 +64,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 return TransactionResult.rollBack(false);
             }
             List<AcceptAnswer> answers =
-                    requests.isEmpty() ? List.of() : intake.acceptAll(sql, terms(row, mayHaveRun), requests);
+                    requests.isEmpty() ? List.of() : intake.acceptAll(sql, batchTerms(row, mayHaveRun), requests);
             AcceptAnswer.Refused overLimit = !answers.isEmpty()
                             && answers.getLast() instanceof AcceptAnswer.Refused refused
                             && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED
@@ -78,7 +78,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
             int cursor = done == payable.size()
                     ? lines.getLast().checked().getLine()
                     : payable.get(done).checked().getLine() - 1;
-            if (isBeforeTrial(row) && answers.stream().anyMatch(AcceptAnswer.Accepted.class::isInstance)) {
+            if (isTrialNotStarted(row) && answers.stream().anyMatch(AcceptAnswer.Accepted.class::isInstance)) {
                 row.setOnTrial(cursor < row.getLineCount());
                 row.setTrialUntil(row.getOnTrial() ? DatabaseClock.read(sql) : null);
             }
@@ -93,41 +93,42 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
 
     private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {
         // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
-        int limit = BatchRows.pause(batch) == Batch.PauseReason.DAILY_LIMIT ? 1 : CHUNK;
+        int limit = BatchRows.pause(batch) == Batch.PauseReason.DAILY_LIMIT ? 1 : LINES_PER_CHUNK;
         List<CheckedLine> lines = CheckedLine.page(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
         int end = 0;
         for (int payable = 0;
-                end < lines.size() && !(isBeforeTrial(batch) && payable == BatchRows.TRIAL_LINES);
+                end < lines.size() && !(isTrialNotStarted(batch) && payable == BatchRows.TRIAL_LINES);
                 end++) {
             payable += lines.get(end).verdict().isPayable() ? 1 : 0;
         }
         return lines.subList(0, end);
     }
 
-    private static boolean isBeforeTrial(BatchesRecord batch) {
+    // The trial: a batch's first ten refunds are sent alone, to see whether the file is wrong throughout.
+    private static boolean isTrialNotStarted(BatchesRecord batch) {
         return batch.getOnTrial() && batch.getTrialUntil() == null;
     }
 
     /**
-     * Records on each refused line's payment that a request was refused, as the API does for a single request. Somebody
-     * may now pay that customer in another way while the caller asks again. A line also counts as refused if its key
-     * belongs to an unpaid refund that an operator has requested.
+     * Marks the payment of each refused line, as the API does for a single request. Staff may pay that customer in another way before the
+     * caller asks again, so such payouts are from now on checked as possible double payments. A line is treated as refused too if its key
+     * names an operator's unpaid refund, which operators may still reject.
      */
     private void recordRefusedRequests(String caller, List<CheckedLine> lines) {
         List<String> knownKeys = lines.stream()
                 .filter(line -> line.verdict() == LineVerdict.KNOWN)
                 .flatMap(line -> Stream.ofNullable(line.key()))
                 .toList();
-        Stream<String> ofOperators = transactions.read(sql -> Jobs.findAll(sql, caller, knownKeys)).values().stream()
+        Stream<String> paymentsOfOperatorRefunds = transactions.read(sql -> Jobs.findAll(sql, caller, knownKeys)).values().stream()
                 .filter(RefundIntake::isUnpaidOperatorRequest)
                 .map(RefundJobsRecord::getPaymentId);
         Stream<String> refused = lines.stream()
                 .filter(line -> line.verdict() == LineVerdict.REFUSED)
                 .flatMap(line -> Stream.ofNullable(line.checked().getPaymentId()));
-        Stream.concat(ofOperators, refused).distinct().forEach(paymentId -> intake.noteRefusal(caller, paymentId));
+        Stream.concat(paymentsOfOperatorRefunds, refused).distinct().forEach(paymentId -> intake.noteRefusal(caller, paymentId));
     }
 
-    private static RefundIntake.BatchTerms terms(BatchesRecord row, boolean mayHaveRun) {
+    private static RefundIntake.BatchTerms batchTerms(BatchesRecord row, boolean mayHaveRun) {
         return new RefundIntake.BatchTerms(
                 row.getId(),
                 row.getCaller(),
@@ -138,7 +139,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 BatchRows.state(row) == Batch.State.CANCELLED);
     }
 
-    private static RefundIntake.BatchRequest request(BatchesRecord batch, CheckedLine line) {
+    private static RefundIntake.BatchRequest toRefundRequest(BatchesRecord batch, CheckedLine line) {
         BatchLine.Request asked = BatchRows.parse(line.uploaded().getRequest(), BatchLine.Request.class);
         BatchVerdictsRecord checked = line.checked();
         var request = new ValidRefundRequest(

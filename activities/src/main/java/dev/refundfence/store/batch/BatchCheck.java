@@ -48,9 +48,8 @@ import org.jspecify.annotations.Nullable;
  * line is resolved to 70.00, and the third is refused. Used for one chunk, by one thread.
  */
 final class BatchCheck {
-    private static final int CHUNK = 500;
-    // Reads at a provider are slow. A chunk ends early then, so that progress is shown and other batches get their
-    // turn.
+    private static final int LINES_PER_CHUNK = 500;
+    // Asking a provider about a payment is slow. A chunk ends after this time, so that progress shows and other batches are checked too.
     private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(1);
 
     private final Transactions transactions;
@@ -77,7 +76,7 @@ final class BatchCheck {
                         totals.put(List.of(total.provider(), total.amount().currency()), total));
     }
 
-    /** Returns whether any line was checked. None is while the next line needs a provider that does not answer. */
+    /** Returns whether any line was checked; false while the next line needs a provider that does not answer. */
     boolean checkChunk() {
         List<BatchLinesRecord> lines = transactions.read(this::readChunk);
         Map<Integer, BatchLine.Request> requests = lines.stream()
@@ -97,7 +96,7 @@ final class BatchCheck {
             var verdict = new BatchVerdictsRecord();
             verdict.setBatchId(line.getBatchId());
             verdict.setLine(line.getLine());
-            check(line, requests.get(line.getLine()), verdict);
+            checkLine(line, requests.get(line.getLine()), verdict);
             if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
                 break;
             }
@@ -114,14 +113,14 @@ final class BatchCheck {
                     .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(Batch.State.CHECKING.word()))
                     .execute());
         }
-        return !verdicts.isEmpty() && store(verdicts);
+        return !verdicts.isEmpty() && storeVerdicts(verdicts);
     }
 
     private List<BatchLinesRecord> readChunk(DSLContext sql) {
         List<BatchLinesRecord> lines = sql.selectFrom(BATCH_LINES.forceIndex("PRIMARY"))
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.gt(batch.getCheckedLines()))
                 .orderBy(BATCH_LINES.LINE)
-                .limit(CHUNK)
+                .limit(LINES_PER_CHUNK)
                 .fetch();
         List<String> keys = lines.stream()
                 .flatMap(line -> Stream.ofNullable(line.getOperationKey()))
@@ -136,7 +135,7 @@ final class BatchCheck {
         return lines;
     }
 
-    private void check(BatchLinesRecord line, BatchLine.@Nullable Request request, BatchVerdictsRecord verdict) {
+    private void checkLine(BatchLinesRecord line, BatchLine.@Nullable Request request, BatchVerdictsRecord verdict) {
         List<Integer> firstLineOfEachVariant = firstLinesByKey.getOrDefault(line.getOperationKey(), List.of());
         if (request == null) {
             CheckedLine.refuse(verdict, line.getErrorCode(), line.getErrorMessage());
@@ -151,11 +150,11 @@ final class BatchCheck {
         } else if (request.payment() == null) {
             checkRefund(request, payments.entry(request.paymentId()), verdict);
         } else {
-            Payment carried = paymentOrRefuse(providers.previewRegistration(request.payment(), payments), verdict)
+            Payment linePayment = paymentOrRefuse(providers.previewRegistration(request.payment(), payments), verdict)
                     .map(StoredPayment::payment)
                     .orElse(null);
-            if (carried != null) {
-                checkRefund(request, withLinePayment(carried, verdict), verdict);
+            if (linePayment != null) {
+                checkRefund(request, paymentAsLineRegistersIt(linePayment, verdict), verdict);
             }
         }
     }
@@ -172,14 +171,14 @@ final class BatchCheck {
         };
     }
 
-    private Entry withLinePayment(Payment carried, BatchVerdictsRecord verdict) {
-        Entry known = payments.entry(carried.paymentId());
-        long captured = carried.captured().minor();
+    private Entry paymentAsLineRegistersIt(Payment linePayment, BatchVerdictsRecord verdict) {
+        Entry known = payments.entry(linePayment.paymentId());
+        long captured = linePayment.captured().minor();
         if (known != null && known.row.getCapturedMinor() >= captured) {
             return known;
         }
         verdict.setCapturedMinor(captured);
-        return known == null ? new Entry(PaymentTables.newRow(carried), null) : known.withCapturedAtLeast(captured);
+        return known == null ? new Entry(PaymentTables.newRow(linePayment), null) : known.withCapturedAtLeast(captured);
     }
 
     private void checkRefund(BatchLine.Request line, @Nullable Entry payment, BatchVerdictsRecord verdict) {
@@ -265,7 +264,7 @@ final class BatchCheck {
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);
     }
 
-    private boolean store(List<BatchVerdictsRecord> verdicts) {
+    private boolean storeVerdicts(List<BatchVerdictsRecord> verdicts) {
         int checked = verdicts.getLast().getLine();
         boolean isComplete = checked == batch.getLineCount();
         List<BatchReports.Total> sums = totals.values().stream()

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * page at a time. Each method takes the id of an existing batch. Times are the database's, in UTC. Thread-safe.
  */
 public record BatchReports(Transactions transactions, DailyLimits limits) {
-    private static final int PAGE = 1_000;
-    private static final Duration RATE_WINDOW = Duration.ofMinutes(1);
+    private static final int LINES_PER_PAGE = 1_000;
+    private static final Duration PACE_WINDOW = Duration.ofMinutes(1);
     static final List<String> CLOSED = Stream.of(RefundState.values())
             .filter(RefundState::isClosed)
             .map(RefundState::word)
@@ -53,7 +53,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     /**
      * The payable lines of one provider and currency, as they were checked.
      *
-     * @param balanceMinor what the merchant had available there at the end of the check; null if the provider does not show that
+     * @param balanceMinor the merchant's balance at that provider when the check ended; null if the provider does not show that
      * @param seconds how long sending them takes if they get the provider's whole rate limit
      */
     public record Total(
@@ -67,9 +67,9 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * What the check has found; incomplete while the batch is being checked.
      *
      * @param lines how many lines have each verdict; has every verdict
-     * @param duration the least time that sending takes at the providers' rate limits
-     * @param dailyLimitLeft by currency, the minor units that the caller could still refund today if the batch started now; negative if
-     *     the batch exceeds the limit. Empty if the caller has no limit, and unless the batch waits for its start
+     * @param minSendingTime the least time that sending takes at the providers' rate limits
+     * @param dailyLimitLeft by currency, the minor units that the caller could still refund today if the batch started now; negative if the
+     *     batch exceeds the limit. Filled only if the caller has a limit and the batch waits for its start
      */
     public record Preview(
             Batch batch,
@@ -102,7 +102,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return transactions.read(sql -> {
             BatchesRecord row = row(sql, id);
             Map<LineVerdict, Integer> lines = verdicts(sql, id);
-            return new Preview(Batch.of(row), BatchRows.totals(row), lines, duration(row), dailyLimitLeft(sql, row));
+            return new Preview(Batch.of(row), BatchRows.totals(row), lines, minSendingTime(row), dailyLimitLeft(sql, row));
         });
     }
 
@@ -147,24 +147,24 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .sorted(Comparator.comparingInt(CauseCount::lines).reversed())
                 .toList();
         int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
-        boolean moves = waiting > 0 && BatchRows.state(row) == Batch.State.RUNNING;
-        return new Progress(Batch.of(row), lines, needsPerson, moves ? expectedEnd(sql, row, waiting) : null);
+        boolean isSending = waiting > 0 && BatchRows.state(row) == Batch.State.RUNNING;
+        return new Progress(Batch.of(row), lines, needsPerson, isSending ? expectedEnd(sql, row, waiting) : null);
     }
 
     // Extrapolates the last minute's pace. Ten or fewer results are too few for that, so the provider's rate limit is
     // used instead, as just after a start or a resume.
     private static Instant expectedEnd(DSLContext sql, BatchesRecord row, int waiting) {
         Instant now = DatabaseClock.read(sql);
-        Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(RATE_WINDOW)));
+        Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(PACE_WINDOW)));
         int ended = sql.fetchCount(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                 isClosedRefundOf(row.getId()),
                 REFUND_JOBS.CLOSED_AT.gt(since));
         int payable = BatchRows.totals(row).stream().mapToInt(Total::lines).sum();
-        Duration each = ended > BatchRows.TRIAL_LINES
+        Duration timePerRefund = ended > BatchRows.TRIAL_LINES
                 ? Duration.between(since, now).dividedBy(ended)
-                : duration(row).dividedBy(Math.max(1, payable));
-        return now.plus(each.multipliedBy(waiting));
+                : minSendingTime(row).dividedBy(Math.max(1, payable));
+        return now.plus(timePerRefund.multipliedBy(waiting));
     }
 
     /**
@@ -218,12 +218,12 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .and(BATCHES.RUNNER_UNTIL.isNull().or(BATCHES.RUNNER_UNTIL.lt(since)))
                 .fetch()
                 .stream()
-                .filter(row -> BatchRows.hasLinesLeft(row) || !hadOpenRefund(sql, row.getId(), since))
+                .filter(row -> BatchRows.hasLinesLeft(row) || !hadOpenRefundSince(sql, row.getId(), since))
                 .map(BatchesRecord::getId)
                 .toList();
     }
 
-    private static boolean hadOpenRefund(DSLContext sql, long id, Instant since) {
+    private static boolean hadOpenRefundSince(DSLContext sql, long id, Instant since) {
         return sql.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                 DSL.or(
@@ -244,9 +244,9 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     /** Passes every checked line to {@code action}, in the file's order. No transaction is open while {@code action} runs. */
     public void forEachLine(long id, Consumer<LineResult> action) {
-        for (List<LineResult> page = lines(id, null, 0, PAGE);
+        for (List<LineResult> page = lines(id, null, 0, LINES_PER_PAGE);
                 !page.isEmpty();
-                page = lines(id, null, page.getLast().line(), PAGE)) {
+                page = lines(id, null, page.getLast().line(), LINES_PER_PAGE)) {
             page.forEach(action);
         }
     }
@@ -269,12 +269,12 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                             .toList());
             return lines.stream()
                     .map(line ->
-                            result(batch, line, line.verdict() == LineVerdict.REFUSED ? null : refunds.get(line.key())))
+                            toLineResult(batch, line, line.verdict() == LineVerdict.REFUSED ? null : refunds.get(line.key())))
                     .toList();
         });
     }
 
-    private static LineResult result(BatchesRecord batch, CheckedLine line, @Nullable RefundJobsRecord refund) {
+    private static LineResult toLineResult(BatchesRecord batch, CheckedLine line, @Nullable RefundJobsRecord refund) {
         BatchVerdictsRecord checked = line.checked();
         LineResult.Outcome outcome;
         if (!line.verdict().isPayable()) {
@@ -348,8 +348,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return lines;
     }
 
-    // The least time that sending takes. Providers are served in parallel, so the slowest one decides.
-    private static Duration duration(BatchesRecord row) {
+    // Providers are served in parallel, so the slowest one decides.
+    private static Duration minSendingTime(BatchesRecord row) {
         double seconds = BatchRows.totals(row).stream()
                 .collect(Collectors.toMap(Total::provider, Total::seconds, Double::sum))
                 .values()

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and changes a row of {@code batches}, within a transaction that is already open. */
 final class BatchRows {
-    /** The size of the trial: this many refunds are sent first, and the rest follow unless most of these fail. */
+    /** A batch starts with a trial: this many refunds are sent first, and the rest follow unless most of these fail. */
     static final int TRIAL_LINES = 10;
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int TEXT_LENGTH = 500;
+    private static final int MAX_TEXT_LENGTH = 500;
 
     private BatchRows() {}
 
@@ -43,8 +43,8 @@ final class BatchRows {
 
     /** Whether some lines still have to be turned into refunds or, in a cancelled batch, to be cancelled. */
     static boolean hasLinesLeft(BatchesRecord row) {
-        int passed = state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
-        return passed < row.getLineCount();
+        int handledLines = state(row) == Batch.State.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
+        return handledLines < row.getLineCount();
     }
 
     /** Changes the state of a locked row, and writes all its changed columns. */
@@ -67,7 +67,7 @@ final class BatchRows {
 
     /** Cuts a text to the 500 characters that the columns for notes and error messages hold. */
     static @Nullable String truncate(@Nullable String text) {
-        return Truncate.textOrNull(text, TEXT_LENGTH);
+        return Truncate.textOrNull(text, MAX_TEXT_LENGTH);
     }
 
     static List<BatchReports.Total> totals(BatchesRecord row) {

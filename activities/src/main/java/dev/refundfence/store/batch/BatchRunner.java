@@ -36,7 +36,7 @@ public final class BatchRunner {
     private final RefundIntake intake;
     private final ProviderAccess providers;
     private final Duration lease;
-    private final String name = UUID.randomUUID().toString();
+    private final String runnerId = UUID.randomUUID().toString();
 
     /**
      * Creates a runner. Other runners leave a batch alone for {@code lease} after this one has advanced it, which only
@@ -55,7 +55,7 @@ public final class BatchRunner {
      * cannot be listed.
      */
     public boolean check() {
-        return forEach(
+        return stepEachBatch(
                 List.of(Batch.State.UPLOADING, Batch.State.CHECKING),
                 batch -> BatchRows.state(batch) == Batch.State.CHECKING
                         ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
@@ -67,16 +67,16 @@ public final class BatchRunner {
      * cancels a chunk of its lines. Calls no provider. Returns whether any batch made progress.
      */
     public boolean run() {
-        return forEach(List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::run);
+        return stepEachBatch(List.of(Batch.State.RUNNING, Batch.State.PAUSED, Batch.State.CANCELLED), this::advanceStartedBatch);
     }
 
-    private boolean forEach(List<Batch.State> states, Predicate<BatchesRecord> step) {
+    private boolean stepEachBatch(List<Batch.State> states, Predicate<BatchesRecord> step) {
         List<BatchesRecord> open = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_open"))
                 .where(
                         BATCHES.ENDED_AT.isNull(),
                         BATCHES.STATE.in(states.stream().map(Batch.State::word).toList()))
                 .and(DSL.or(
-                        BATCHES.RUNNER.isNull(), BATCHES.RUNNER.eq(name), BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
+                        BATCHES.RUNNER.isNull(), BATCHES.RUNNER.eq(runnerId), BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
                 .fetch());
         boolean moved = false;
         for (BatchesRecord batch : open) {
@@ -93,7 +93,7 @@ public final class BatchRunner {
         return moved;
     }
 
-    private boolean run(BatchesRecord batch) {
+    private boolean advanceStartedBatch(BatchesRecord batch) {
         DatabaseIdentityRecord database =
                 transactions.read(sql -> sql.fetchOptional(DATABASE_IDENTITY)).orElse(null);
         if (database != null && database.getUnadopted()) {
@@ -117,14 +117,14 @@ public final class BatchRunner {
         if (batch.getCancelledLines().equals(batch.getLineCount())) {
             return false;
         }
-        // A failover may have lost the acceptance and the send of the remaining lines. So they are accepted despite
-        // the cancel: their refunds are never sent, but are looked up before they count as cancelled.
+        // The remaining lines may have been paid already, in commits that a failover has lost. So they become refunds despite the cancel.
+        // Those refunds are never sent, but the provider is asked about each before it is closed as cancelled.
         return (mayHaveLostLines && acceptance.acceptChunk(batch, true)) || cancelChunk(batch);
     }
 
     /**
-     * Cancels the unsent refunds of the next lines. Each is cancelled under its own lock, so it cannot also begin its
-     * send. Returns whether {@code cancelled_lines} has advanced.
+     * Cancels the unsent refunds of the next lines. Each refund is cancelled under its row's lock, so no worker can start to send it
+     * meanwhile. Returns whether {@code cancelled_lines} has advanced.
      */
     private boolean cancelChunk(BatchesRecord batch) {
         int from = batch.getCancelledLines();
@@ -151,7 +151,7 @@ public final class BatchRunner {
     // Called only after a step has made progress, so that a runner whose steps fail does not keep others from trying.
     private void takeLease(BatchesRecord batch) {
         transactions.writeHousekeeping(sql -> sql.update(BATCHES)
-                .set(BATCHES.RUNNER, name)
+                .set(BATCHES.RUNNER, runnerId)
                 .set(BATCHES.RUNNER_UNTIL, DatabaseClock.nowPlus(lease))
                 .where(BATCHES.ID.eq(batch.getId()))
                 .execute());

@@ -37,15 +37,15 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     /**
      * Makes the first state change that is due, and returns whether there was one.
      *
-     * @param epoch how often the database has been adopted after a failover. If that number has risen since the batch's
-     *     start or resume, a pause or a cancel may be lost
+     * @param epoch how often operators have accepted a database that may have lost commits. If that number has risen since the batch's
+     *     start or resume, a pause or a cancel may be lost, so the batch is paused
      */
     boolean update(long epoch) {
         if (row.getEndedAt() != null) {
             return false;
         }
-        if (hasEnded()) {
-            end();
+        if (areAllLinesFinal()) {
+            endAndPublishEvent();
             return true;
         }
         Batch.PauseReason pause = BatchRows.pause(row);
@@ -65,24 +65,24 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         if (!BatchRows.maySend(row)) {
             return false;
         }
-        // Only low-balance refusals since the last state change count. Otherwise a resumed batch would pause at once.
-        String lacksBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
-        return lacksBalance == null
+        // Only sends refused for a low balance since the batch's last state change matter. Older ones would pause a resumed batch at once.
+        String providerLackingBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
+        return providerLackingBalance == null
                 ? row.getTrialUntil() != null && evaluateTrial()
-                : pause(Batch.PauseReason.LOW_BALANCE, lacksBalance);
+                : pause(Batch.PauseReason.LOW_BALANCE, providerLackingBalance);
     }
 
     /**
-     * Ends the trial as soon as its result is certain. For example, six of the first ten refunds are in review because
-     * the provider has captured less than the file says: the batch pauses. Once no cause can reach six, the other lines
-     * are released. Refunds that are retried during an outage do not count as failed.
+     * Ends the trial as soon as its result is certain. For example, six of the first ten refunds are in review because the provider has
+     * captured less than the file says: the batch pauses. Once no single cause can account for six failures, the batch's other refunds may
+     * be sent. Refunds that are retried during an outage do not count as failed.
      */
     private boolean evaluateTrial() {
         Instant until = row.getTrialUntil();
-        List<RefundJobsRecord> first = sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
+        List<RefundJobsRecord> trialRefunds = sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
                 .where(REFUND_JOBS.BATCH_ID.eq(row.getId()), REFUND_JOBS.CREATED_AT.le(until))
                 .fetch();
-        Map.Entry<String, Long> commonest = first.stream()
+        Map.Entry<String, Long> commonest = trialRefunds.stream()
                 .flatMap(refund -> Stream.ofNullable(
                         refund.getFailureCode() == null ? refund.getReviewReason() : refund.getFailureCode()))
                 .filter(cause -> !cause.equals(ReviewReason.INSUFFICIENT_BALANCE.word()))
@@ -91,20 +91,20 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
                 .stream()
                 .max(Map.Entry.comparingByValue())
                 .orElse(Map.entry("", 0L));
-        long untried = first.stream()
+        long awaitingResult = trialRefunds.stream()
                 .filter(refund -> awaitsFirstResult(refund, until))
                 .count();
-        boolean failAlike = commonest.getValue() > BatchRows.TRIAL_LINES / 2;
-        if (!failAlike && commonest.getValue() + untried > BatchRows.TRIAL_LINES / 2) {
+        boolean mostFailedForOneCause = commonest.getValue() > BatchRows.TRIAL_LINES / 2;
+        if (!mostFailedForOneCause && commonest.getValue() + awaitingResult > BatchRows.TRIAL_LINES / 2) {
             return false;
         }
         row.setOnTrial(false);
         row.setTrialUntil(null);
-        return failAlike ? pause(Batch.PauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
+        return mostFailedForOneCause ? pause(Batch.PauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
     }
 
-    // The trial is the wait for the results of the batch's first ten refunds. The dispatcher admits no refund that
-    // became due after the trial began, so the trial must not wait for such a refund.
+    // Whether the trial must wait for this refund. Until the trial ends, the dispatcher starts no refund that became due after
+    // trialUntil, so waiting for such a refund would never end.
     private static boolean awaitsFirstResult(RefundJobsRecord refund, Instant trialUntil) {
         return switch (RefundState.of(refund.getState())) {
             case RUNNING -> true;
@@ -123,7 +123,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         return true;
     }
 
-    private boolean hasEnded() {
+    private boolean areAllLinesFinal() {
         return !BatchRows.hasLinesLeft(row)
                 && !sql.fetchExists(
                         REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
@@ -131,7 +131,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
                         REFUND_JOBS.BATCH_STATUS.notIn(BatchReports.CLOSED));
     }
 
-    private void end() {
+    private void endAndPublishEvent() {
         row.setEndedAt(DatabaseClock.read(sql));
         row.setTrialUntil(null);
         if (BatchRows.state(row) == Batch.State.CANCELLED) {

@@ -34,8 +34,8 @@ public record BatchUploads(Transactions transactions) {
     /** The most characters that the cells of one line may have together. */
     public static final int MAX_LINE_LENGTH = 8_000;
 
-    private static final int CHUNK = 500;
-    private static final int NAME_LENGTH = 200;
+    private static final int LINES_PER_CHUNK = 500;
+    private static final int MAX_NAME_LENGTH = 200;
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     /**
@@ -58,37 +58,37 @@ public record BatchUploads(Transactions transactions) {
      * @param sha256 of the file's bytes, in lower-case hex
      */
     public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String sha256) {
-        Optional<Uploaded> earlier = find(file.caller(), sha256);
+        Optional<Uploaded> earlier = findByFileHash(file.caller(), sha256);
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        long id = transactions.write(sql -> insert(sql, file));
+        long id = transactions.write(sql -> insertBatch(sql, file));
         int stored = 0;
         while (lines.hasNext()) {
             List<BatchLinesRecord> chunk = new ArrayList<>();
-            while (chunk.size() < CHUNK && lines.hasNext()) {
-                chunk.add(row(file.caller(), id, stored + chunk.size() + 1, lines.next()));
+            while (chunk.size() < LINES_PER_CHUNK && lines.hasNext()) {
+                chunk.add(toLineRow(file.caller(), id, stored + chunk.size() + 1, lines.next()));
             }
             stored = append(id, stored, chunk);
         }
         try {
             return finishUpload(id, stored, sha256);
         } catch (DuplicateKeyException uploadedMeanwhile) {
-            return find(file.caller(), sha256).orElseThrow(() -> uploadedMeanwhile);
+            return findByFileHash(file.caller(), sha256).orElseThrow(() -> uploadedMeanwhile);
         }
     }
 
-    private Optional<Uploaded> find(Caller caller, String sha256) {
+    private Optional<Uploaded> findByFileHash(Caller caller, String sha256) {
         return transactions
                 .read(sql -> sql.fetchOptional(BATCHES, BATCHES.CALLER.eq(caller.value()), BATCHES.SHA256.eq(sha256)))
                 .map(first -> new Uploaded(Batch.of(first), false));
     }
 
-    private static long insert(DSLContext sql, FileInfo file) {
+    private static long insertBatch(DSLContext sql, FileInfo file) {
         Instant now = DatabaseClock.read(sql);
         BatchesRecord row = sql.newRecord(BATCHES);
         row.setCaller(file.caller().value());
-        row.setName(Truncate.text(file.name(), NAME_LENGTH));
+        row.setName(Truncate.text(file.name(), MAX_NAME_LENGTH));
         row.setUploadedBy(file.operator());
         row.setHeader(BatchRows.json(file.header()));
         row.setFormat(file.format());
@@ -102,7 +102,7 @@ public record BatchUploads(Transactions transactions) {
         return row.getId();
     }
 
-    private static BatchLinesRecord row(Caller caller, long id, int position, BatchLine line) {
+    private static BatchLinesRecord toLineRow(Caller caller, long id, int position, BatchLine line) {
         var row = new BatchLinesRecord();
         row.setBatchId(id);
         row.setLine(position);
@@ -177,7 +177,7 @@ public record BatchUploads(Transactions transactions) {
             if (row == null || !isAbandoned(row, now)) {
                 return false;
             }
-            int left = Math.max(0, row.getLineCount() - CHUNK);
+            int left = Math.max(0, row.getLineCount() - LINES_PER_CHUNK);
             sql.deleteFrom(BATCH_LINES)
                     .where(BATCH_LINES.BATCH_ID.eq(id), BATCH_LINES.LINE.gt(left))
                     .execute();

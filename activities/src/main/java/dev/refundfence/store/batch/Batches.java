@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * lines it has, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
 public record Batches(Transactions transactions, OperatorPermissions staff) {
-    private static final Condition IS_UPLOADED = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
+    private static final Condition UPLOAD_IS_COMPLETE = BATCHES.STATE.ne(Batch.State.UPLOADING.word());
 
     /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
     public record Actor(@Nullable Caller caller, @Nullable String operator) {
@@ -57,13 +57,13 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
         NOT_FOUND,
         /** The operator lacks the role, or only an operator may do this. */
         NOT_ALLOWED,
-        /** The approver has uploaded the batch. */
+        /** The approver has uploaded the batch, so another operator must approve it. */
         OWN_BATCH,
         /** The operator who has uploaded the batch is no longer a reviewer. */
         AUTHOR_REMOVED,
         /** A caller wants to start a batch that needs an approver. */
         APPROVAL_REQUIRED,
-        /** The quoted digest differs from {@link Batch#digest}, so the actor has seen another preview. */
+        /** The digest in the command differs from {@link Batch#digest}, so the actor has seen another preview. */
         DIGEST_DIFFERS,
         /** The batch's state does not allow the command. */
         WRONG_STATE
@@ -72,7 +72,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
     /** Empty if there is no such batch. The batch may be any caller's, so check that before showing it to a caller. */
     public Optional<Batch> find(long id) {
         return transactions
-                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), IS_UPLOADED))
+                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), UPLOAD_IS_COMPLETE))
                 .filter(row -> VisibleCallers.isVisible(row.getCaller()))
                 .map(Batch::of);
     }
@@ -98,7 +98,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
 
     private List<Batch> list(Condition which, int limit) {
         return transactions.read(sql -> sql.selectFrom(BATCHES)
-                .where(which, IS_UPLOADED, VisibleCallers.condition(BATCHES.CALLER))
+                .where(which, UPLOAD_IS_COMPLETE, VisibleCallers.condition(BATCHES.CALLER))
                 .orderBy(BATCHES.ID.desc())
                 .limit(limit)
                 .fetch(Batch::of));
@@ -111,7 +111,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
      * @param digest the {@link Batch#digest} of the preview that the actor has seen
      */
     public Answer start(long id, Actor actor, String digest) {
-        return command(id, actor, (sql, row) -> {
+        return runCommand(id, actor, (sql, row) -> {
             String operator = actor.operator();
             if (operator != null && !staff.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
                 return refuse(RefusalReason.NOT_ALLOWED, "approving a batch needs the role approver");
@@ -142,7 +142,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
             }
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
-            row.setEpoch(epoch(sql));
+            row.setEpoch(readDatabaseEpoch(sql));
             BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
             audit(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
             return null;
@@ -151,13 +151,13 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
 
     /** Pauses a started batch: no further send begins. Refunds that may have been sent already go on. */
     public Answer pause(long id, Actor actor, @Nullable String reason) {
-        return command(id, actor, (sql, row) -> {
-            if (!isUnderWay(row)) {
+        return runCommand(id, actor, (sql, row) -> {
+            if (!isRunningOrPaused(row)) {
                 return wrongState(row, "paused");
             }
             Batch.PauseReason pause = actor.operator() == null ? Batch.PauseReason.CALLER : Batch.PauseReason.OPERATOR;
             // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
-            if (BatchRows.pause(row) != pause && (actor.operator() != null || !needsOperator(row))) {
+            if (BatchRows.pause(row) != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
                 BatchRows.changeToPaused(sql, row, pause, actor.name(), reason);
                 audit(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
             }
@@ -167,13 +167,13 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
 
     /** Ends a pause. The batch pauses again if another send is refused for a low balance, or the daily limit is still reached. */
     public Answer resume(long id, Actor actor) {
-        return command(id, actor, (sql, row) -> {
+        return runCommand(id, actor, (sql, row) -> {
             if (BatchRows.state(row) != Batch.State.PAUSED) {
-                return isUnderWay(row) ? null : wrongState(row, "resumed");
+                return isRunningOrPaused(row) ? null : wrongState(row, "resumed");
             }
             if (actor.operator() != null) {
-                row.setEpoch(epoch(sql));
-            } else if (needsOperator(row)) {
+                row.setEpoch(readDatabaseEpoch(sql));
+            } else if (onlyOperatorMayResume(row)) {
                 return refuse(RefusalReason.NOT_ALLOWED, "only an operator can end this pause");
             }
             BatchRows.changeState(sql, row, Batch.State.RUNNING, actor.name(), null);
@@ -187,7 +187,7 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
      * after this has returned, and the runner closes their refunds in the background.
      */
     public Answer cancel(long id, Actor actor, @Nullable String reason) {
-        return command(id, actor, (sql, row) -> switch (BatchRows.state(row)) {
+        return runCommand(id, actor, (sql, row) -> switch (BatchRows.state(row)) {
             case UPLOADING, FINISHED -> wrongState(row, "cancelled");
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
@@ -216,9 +216,9 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
         Answer apply(DSLContext sql, BatchesRecord row);
     }
 
-    // Runs a command under the row's lock. A repeated command commits too, although it changes nothing: if the first
-    // COMMIT went unconfirmed, no instance remembers it, and so none would notice if a failover lost it.
-    private Answer command(long id, Actor actor, Command command) {
+    // Runs a command under the row's lock. A repeated command commits too, although it changes nothing. The first try's COMMIT may have
+    // gone unconfirmed, and only after a confirmed commit can this instance notice that a failover has lost the command.
+    private Answer runCommand(long id, Actor actor, Command command) {
         if (actor.operator() != null && !staff.mayReject(actor.operator())) {
             return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
         }
@@ -234,18 +234,18 @@ public record Batches(Transactions transactions, OperatorPermissions staff) {
         });
     }
 
-    private static boolean isUnderWay(BatchesRecord row) {
+    private static boolean isRunningOrPaused(BatchesRecord row) {
         return BatchRows.state(row) == Batch.State.RUNNING || BatchRows.state(row) == Batch.State.PAUSED;
     }
 
-    private static boolean needsOperator(BatchesRecord row) {
+    private static boolean onlyOperatorMayResume(BatchesRecord row) {
         Batch.PauseReason pause = BatchRows.pause(row);
         return pause == Batch.PauseReason.OPERATOR
                 || pause == Batch.PauseReason.FAILOVER
                 || (pause == Batch.PauseReason.EARLY_FAILURES && row.getUploadedBy() != null);
     }
 
-    private static long epoch(DSLContext sql) {
+    private static long readDatabaseEpoch(DSLContext sql) {
         return sql.select(DATABASE_IDENTITY.EPOCH)
                 .from(DATABASE_IDENTITY)
                 .fetchOptional(DATABASE_IDENTITY.EPOCH)

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A row of {@code batch_lines} together with its row of {@code batch_verdicts}. */
 record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
-    private static final String PAGE = "SELECT STRAIGHT_JOIN " + PlainSql.columns(BATCH_LINES) + ", "
+    private static final String PAGE_SQL = "SELECT STRAIGHT_JOIN " + PlainSql.columns(BATCH_LINES) + ", "
             + PlainSql.columns(BATCH_VERDICTS) + " FROM batch_verdicts FORCE INDEX (%s) JOIN batch_lines"
             + " ON batch_lines.batch_id = batch_verdicts.batch_id AND batch_lines.line = batch_verdicts.line"
             + " WHERE batch_verdicts.batch_id = ? AND batch_verdicts.line > ?%s ORDER BY batch_verdicts.line LIMIT ?";
@@ -24,8 +24,8 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     static List<CheckedLine> page(
             DSLContext sql, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
         String text = verdict == null
-                ? PAGE.formatted("PRIMARY", "")
-                : PAGE.formatted("ix_batch_verdicts_verdict", " AND verdict = '" + verdict.word() + "'");
+                ? PAGE_SQL.formatted("PRIMARY", "")
+                : PAGE_SQL.formatted("ix_batch_verdicts_verdict", " AND verdict = '" + verdict.word() + "'");
         return PlainSql.list(
                 sql,
                 text,
@@ -47,7 +47,7 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         return uploaded.getOperationKey();
     }
 
-    /** The payment to register for this line. Only for a verdict that has a captured amount. */
+    /** The payment to register for this line. Call it only if {@code checked} has a captured amount. */
     static Payment payment(String caller, BatchVerdictsRecord checked) {
         var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
         return new Payment(new Caller(caller), checked.getPaymentId(), providerPayment(checked), captured);

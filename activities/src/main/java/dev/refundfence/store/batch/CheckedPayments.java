@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Nothing is written. Used for one chunk of lines, and not thread-safe.
  */
 final class CheckedPayments implements KnownPayments {
-    private static final List<String> PAYABLE = Stream.of(LineVerdict.values())
+    private static final List<String> PAYABLE_VERDICTS = Stream.of(LineVerdict.values())
             .filter(LineVerdict::isPayable)
             .map(LineVerdict::word)
             .toList();
@@ -54,7 +54,7 @@ final class CheckedPayments implements KnownPayments {
     /** One payment, with what the batch's earlier lines will do to it. Changes of {@code row} are never saved. */
     static final class Entry {
         final PaymentsRecord row;
-        /** The payment's refunds and outflows; null if the payment is not registered yet. */
+        /** The payment's refunds, and all money that has left it; null if the payment is not registered yet. */
         final @Nullable PaymentBooks books;
         /** The sum that the batch's earlier lines refund from this payment. */
         long earlierLinesMinor;
@@ -124,8 +124,8 @@ final class CheckedPayments implements KnownPayments {
     }
 
     /**
-     * Whether exactly this amount has left the payment or is about to: by one of our refunds, by outside money such as
-     * a dashboard refund, or by a line of another open batch.
+     * Whether exactly this amount has left the payment or is about to: by one of our refunds, by something made elsewhere, such as a refund
+     * in the provider's dashboard, or by a line of another open batch.
      */
     boolean looksRepeated(Entry payment, long amountMinor) {
         return payment.hasOutflowOf(amountMinor)
@@ -138,7 +138,7 @@ final class CheckedPayments implements KnownPayments {
         byProviderPayment.put(PaymentTables.providerRef(entry.row), entry);
     }
 
-    /** Loads the payments that have one of these ids of the caller, or one of these ids of the provider. */
+    /** Loads payments into memory, by the caller's payment ids and by the provider's. */
     void load(List<String> paymentIds, List<String> providerPaymentIds) {
         Set<String> ids = new HashSet<>(paymentIds);
         List<Entry> entries = transactions.read(sql -> {
@@ -151,13 +151,13 @@ final class CheckedPayments implements KnownPayments {
             }
             ids.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID)
                     .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_provider_payment"))
-                    .where(isPayable(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
+                    .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
                     .fetch(BATCH_VERDICTS.PAYMENT_ID));
             ids.removeAll(loadedIds);
-            // Read other batches before the payments' books. A line that is accepted between the two reads then
-            // shows as a planned line or as a refund, and is not missed by both.
-            linesOfOtherBatches.addAll(readOtherBatches(sql, ids));
-            return read(sql, ids);
+            // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two queries is then seen by
+            // at least one of them.
+            linesOfOtherBatches.addAll(readPendingLinesOfOtherBatches(sql, ids));
+            return readWithEarlierLines(sql, ids);
         });
         entries.forEach(this::put);
         loadedIds.addAll(ids);
@@ -168,7 +168,7 @@ final class CheckedPayments implements KnownPayments {
      * The lines for these payments that the caller's other open batches have not accepted yet. A line whose key is in
      * this batch too is left out, because one key is paid only once.
      */
-    private List<PendingLine> readOtherBatches(DSLContext sql, Set<String> ids) {
+    private List<PendingLine> readPendingLinesOfOtherBatches(DSLContext sql, Set<String> ids) {
         Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
                 .from(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CALLER.eq(caller), BATCHES.ID.ne(batchId))
@@ -184,7 +184,7 @@ final class CheckedPayments implements KnownPayments {
                         .on(BATCH_LINES.BATCH_ID.eq(other), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
                         .where(BATCH_VERDICTS.BATCH_ID.eq(other), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                         .and(BATCH_VERDICTS.LINE.gt(accepted))
-                        .and(BATCH_VERDICTS.VERDICT.in(PAYABLE))
+                        .and(BATCH_VERDICTS.VERDICT.in(PAYABLE_VERDICTS))
                         .andNotExists(DSL.selectOne()
                                 .from(own.forceIndex("ix_batch_lines_key"))
                                 .where(own.BATCH_ID.eq(batchId), own.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))
@@ -192,25 +192,25 @@ final class CheckedPayments implements KnownPayments {
         return planned;
     }
 
-    private List<Entry> read(DSLContext sql, Set<String> ids) {
+    private List<Entry> readWithEarlierLines(DSLContext sql, Set<String> ids) {
         List<PaymentsRecord> rows = PaymentTables.findAll(sql, caller, ids);
         Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, caller, rows);
         Map<String, Entry> entries = new HashMap<>();
         rows.forEach(row -> entries.put(row.getPaymentId(), new Entry(row, books.get(row.getPaymentId()))));
-        List<Field<String>> names = List.of(
+        List<Field<String>> paymentColumns = List.of(
                 BATCH_VERDICTS.PAYMENT_ID,
                 BATCH_VERDICTS.PROVIDER,
                 BATCH_VERDICTS.PROVIDER_ACCOUNT,
                 BATCH_VERDICTS.PROVIDER_PAYMENT_ID,
                 BATCH_VERDICTS.CURRENCY);
         Field<BigDecimal> taken = DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR);
-        sql.select(names)
+        sql.select(paymentColumns)
                 .select(
                         DSL.coalesce(DSL.max(BATCH_VERDICTS.CAPTURED_MINOR), 0L).as(BATCH_VERDICTS.CAPTURED_MINOR),
                         taken)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
-                .where(isPayable(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
-                .groupBy(names)
+                .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
+                .groupBy(paymentColumns)
                 .forEach(group -> {
                     Payment carried = CheckedLine.payment(caller, group.into(BATCH_VERDICTS));
                     Entry entry = entries.getOrDefault(
@@ -222,7 +222,7 @@ final class CheckedPayments implements KnownPayments {
         return List.copyOf(entries.values());
     }
 
-    private Condition isPayable() {
-        return BATCH_VERDICTS.BATCH_ID.eq(batchId).and(BATCH_VERDICTS.VERDICT.in(PAYABLE));
+    private Condition isPayableLineOfThisBatch() {
+        return BATCH_VERDICTS.BATCH_ID.eq(batchId).and(BATCH_VERDICTS.VERDICT.in(PAYABLE_VERDICTS));
     }
 }

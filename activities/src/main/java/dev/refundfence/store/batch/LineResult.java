@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param number its number as a spreadsheet shows it
  * @param key null if the line has no valid key
  * @param paymentId the id under which its payment is registered, or will be; null if that is unknown
- * @param amount with "all that is left" resolved; null if that is unknown
- * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, {@link #KEY_REPEATED} or {@link #KEY_CONFLICT};
- *     otherwise its refund's failure code or review reason; null if there is none
+ * @param amount the amount to refund, also for a line that asks for all that is left; null if that is unknown
+ * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, {@link #KEY_REPEATED} or
+ *     {@link #KEY_CONFLICT}; otherwise its refund's failure code or review reason; null if there is none
  * @param message for a refused line the field and the fix, in English; otherwise an explanation or null
- * @param state of the refund under its key; null for a refused line, and while there is no such refund
+ * @param state the state of the refund that has the line's key; null for a refused line, and while there is no such refund
  */
 public record LineResult(
         int line,
@@ -48,7 +48,7 @@ public record LineResult(
         PAID,
         /** The line is not accepted yet, or its refund is queued or in progress. */
         WAITING,
-        /** Its refund is in review, or waits for an approval or a top-up. */
+        /** Its refund is in review, or waits for an operator's approval or a top-up of the merchant's balance. */
         NEEDS_PERSON,
         /** The provider did not pay the refund, or the money came back. */
         FAILED,

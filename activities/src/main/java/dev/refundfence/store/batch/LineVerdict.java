@@ -15,7 +15,7 @@ public enum LineVerdict implements Worded {
      * has a line for it. This happens when a file is exported again with new keys.
      */
     LOOKS_REPEATED,
-    /** The line's key already names this refund. The batch leaves that refund as it is, even if it was cancelled. */
+    /** A refund with the line's key and values exists already. The batch leaves that refund as it is, even if it was cancelled. */
     KNOWN,
     /** An earlier line of the file has the same key and values, so this line is skipped. */
     DUPLICATE,

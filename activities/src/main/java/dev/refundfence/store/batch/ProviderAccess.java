@@ -18,7 +18,7 @@ public interface ProviderAccess {
 
     /**
      * Asks the provider how much of an unregistered payment it has refunded already, and returns that as the payment's
-     * outside amount. The amount is zero if the provider does not show that.
+     * {@code outsideMinor}, the money that left without our refunds. The amount is zero if the provider does not show that.
      */
     RegisterAnswer previewBalance(Payment unregistered);
 

@@ -16,12 +16,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks at start-up, through the application's own pool, the database settings that the fence depends on. A proxy or a
- * server default can break each of them silently (docs/reference/sql.md, MySQL rules).
+ * Checks at start-up, through the application's own pool, the database settings that the fence depends on. The fence is the check that only
+ * the worker which holds a refund may send it or write its result. A proxy or a server default can break each of them silently
+ * (docs/reference/sql.md, MySQL rules).
  */
 public final class DatabaseChecks {
 
-    /** Selects the session settings that the fence depends on. The zone's offset and the lock wait are in seconds. */
+    /** Selects the session settings that {@link #sessionErrors} checks. The zone's offset and the lock wait are in seconds. */
     static final String SESSION_SETTINGS = """
             SELECT @@read_only AS read_only, @@transaction_isolation AS isolation_level, @@session.time_zone AS zone,
                 TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,
@@ -29,11 +30,11 @@ public final class DatabaseChecks {
 
     private static final int MAX_LOCK_WAIT_SECONDS = 3;
 
-    private static final int COMMAND_DENIED = 1142;
-    private static final int NO_SUCH_TABLE = 1146;
-    private static final int COLUMN_DENIED = 1143;
-    private static final int READ_ONLY_SERVER = 1290;
-    private static final int READ_ONLY_SESSION = 1792;
+    private static final int ER_TABLEACCESS_DENIED = 1142;
+    private static final int ER_NO_SUCH_TABLE = 1146;
+    private static final int ER_COLUMNACCESS_DENIED = 1143;
+    private static final int ER_READ_ONLY_SERVER = 1290;
+    private static final int ER_READ_ONLY_SESSION = 1792;
 
     private final Transactions transactions;
     private final DatabaseLogin login;
@@ -48,7 +49,7 @@ public final class DatabaseChecks {
      * Runs all checks.
      *
      * @return warnings for the operator, one line each; may be empty
-     * @throws IllegalStateException if the database breaks rules that the fence depends on; lists all of them, each with its fix
+     * @throws IllegalStateException if a required setting or feature is missing; lists all such errors, each with its fix
      */
     public List<String> run() {
         List<String> errors = sessionErrors(transactions.read(sql -> sql.fetchSingle(SESSION_SETTINGS)));
@@ -68,7 +69,9 @@ public final class DatabaseChecks {
         return transactions.read(DatabaseChecks::durabilityWarnings);
     }
 
-    /** Whether the user is denied changes to the evidence log. If not, it owns the schema and can migrate it. */
+    /**
+     * Whether the database user may not delete providers' stored replies. A user that may is taken to own the schema, and can migrate it.
+     */
     public boolean isRestricted() {
         return isDenied(DSL.deleteFrom(PROVIDER_OBSERVATIONS).where(DSL.falseCondition()));
     }
@@ -85,8 +88,8 @@ public final class DatabaseChecks {
                 return false;
             } catch (DataAccessException e) {
                 return switch (TransactionRunner.errorCode(e)) {
-                    case COMMAND_DENIED, COLUMN_DENIED, READ_ONLY_SERVER, READ_ONLY_SESSION -> true;
-                    case NO_SUCH_TABLE -> false;
+                    case ER_TABLEACCESS_DENIED, ER_COLUMNACCESS_DENIED, ER_READ_ONLY_SERVER, ER_READ_ONLY_SESSION -> true;
+                    case ER_NO_SUCH_TABLE -> false;
                     default -> throw e;
                 };
             }

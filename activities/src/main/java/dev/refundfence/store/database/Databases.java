@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Creates connection pools with the settings that the fence depends on (docs/reference/sql.md, MySQL rules). */
+/**
+ * Creates connection pools with the settings that the store's locks and conditional updates depend on (docs/reference/sql.md, MySQL rules).
+ */
 public final class Databases {
 
     /** The number of connections in {@link #forReadRequests}. */
@@ -32,16 +34,16 @@ public final class Databases {
     // Keeps healthy idle connections open.
     private static final Duration KEEPALIVE = Duration.ofSeconds(30);
 
-    /** These override the JDBC URL: the meaning of a write or the length of a lease depends on them. */
+    /** These override the JDBC URL, because other values would falsify an update's row count or a stored time. */
     private static final Map<String, String> FORCED_SETTINGS = Map.ofEntries(
             // Sessions in UTC, so that no time zone shifts a time.
             entry("connectionTimeZone", "UTC"),
             entry("forceConnectionTimeZoneToSession", "true"),
             entry("preserveInstants", "true"),
-            // The types that PlainSql reads.
+            // PlainSql expects DATETIME as LocalDateTime, and TINYINT(1) as Boolean.
             entry("treatMysqlDatetimeAsTimestamp", "false"),
             entry("tinyInt1isBit", "true"),
-            // Count matched rows, so that a repeated write that changes nothing still shows that its fence held.
+            // Count matched rows, so that a repeated UPDATE that changes nothing still shows that its WHERE clause matched.
             entry("useAffectedRows", "false"),
             // Rewritten batches lose the counts of single statements.
             entry("rewriteBatchedStatements", "false"),
@@ -67,9 +69,9 @@ public final class Databases {
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
 
     /** Evicts connections to a read-only server. After a switchover, only a new connection reaches the new primary. */
-    private static final class EvictReadOnly implements SQLExceptionOverride {
+    private static final class ReadOnlyConnectionEvictor implements SQLExceptionOverride {
 
-        // Server options, a read-only transaction, and read-only mode.
+        // MySQL's error codes for a write that is refused by --read-only, in a read-only transaction, and in read-only mode.
         private static final Set<Integer> READ_ONLY_ERRORS = Set.of(1290, 1792, 1836);
 
         private static final Duration MIN_EVICTION_INTERVAL = Duration.ofSeconds(1);
@@ -111,7 +113,7 @@ public final class Databases {
      * seconds.
      */
     public static HikariDataSource forReadRequests(DatabaseLogin login, Duration timeout) {
-        HikariConfig config = forRequests(config(login, "read-requests", READ_CONNECTIONS), timeout);
+        HikariConfig config = withRequestTimeouts(config(login, "read-requests", READ_CONNECTIONS), timeout);
         // These connections never write, so they cannot detect a switchover. Replace them as often as Hikari allows.
         config.setMaxLifetime(Duration.ofSeconds(30).toMillis());
         config.setKeepaliveTime(0);
@@ -123,7 +125,7 @@ public final class Databases {
      * replica.
      */
     public static HikariDataSource forWriteRequests(DatabaseLogin login, Duration timeout) {
-        HikariConfig config = forRequests(config(login, "write-requests", WRITE_CONNECTIONS), timeout);
+        HikariConfig config = withRequestTimeouts(config(login, "write-requests", WRITE_CONNECTIONS), timeout);
         config.addDataSourceProperty("socketTimeout", "" + timeout.toMillis() * 7 / 8);
         return open(config);
     }
@@ -135,8 +137,8 @@ public final class Databases {
         return open(config);
     }
 
-    // Half of the time is for a lock, three eighths for a connection, and the rest for the work.
-    private static HikariConfig forRequests(HikariConfig config, Duration timeout) {
+    // Half of the time-out is for waiting for a lock, three eighths for getting a connection, and the rest for the work.
+    private static HikariConfig withRequestTimeouts(HikariConfig config, Duration timeout) {
         long lockWait = timeout.toSeconds() / 2;
         // lock_wait_timeout covers a backup's global read lock and table locks; its default is a year.
         config.setConnectionInitSql(sessionInitSql(lockWait) + ", lock_wait_timeout = " + lockWait);
@@ -146,7 +148,7 @@ public final class Databases {
     }
 
     private static HikariDataSource open(HikariConfig config) {
-        var evict = new EvictReadOnly();
+        var evict = new ReadOnlyConnectionEvictor();
         config.setExceptionOverride(evict);
         var pool = new HikariDataSource(config);
         evict.pool = pool;

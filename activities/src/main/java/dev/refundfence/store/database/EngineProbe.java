@@ -15,12 +15,12 @@ import org.jooq.exception.DataAccessException;
 /** Tries row locks and constraints, because some engines that speak MySQL's protocol accept their syntax and ignore it. */
 record EngineProbe(Transactions transactions) {
 
-    // MySQL's number and MariaDB's.
-    private static final Set<Integer> CHECK_VIOLATED = Set.of(3819, 4025);
+    // MySQL's error code for a violated CHECK constraint, and MariaDB's.
+    private static final Set<Integer> CHECK_VIOLATION_CODES = Set.of(3819, 4025);
 
     /** The features that do not work, each with its fix; empty if all work. Needs two connections. */
     List<String> findErrors() {
-        String probe = transactions.write(EngineProbe::insertProbe);
+        String probe = transactions.write(EngineProbe::insertProbeRow);
         List<String> errors = new ArrayList<>();
         for (String lock : List.of("FOR UPDATE", "FOR UPDATE SKIP LOCKED", "LOCK IN SHARE MODE")) {
             if (!locksRow(probe, lock)) {
@@ -35,12 +35,12 @@ record EngineProbe(Transactions transactions) {
         return errors;
     }
 
-    /** Updates a row to the value that it already has. The row is inserted here, because any table may be empty; the caller rolls back. */
+    /** Whether an UPDATE that changes nothing still counts its matched row. Inserts a row to try that on, so the caller must roll back. */
     static boolean countsMatchedRows(DSLContext sql) {
-        return sql.execute("UPDATE heartbeats SET beat = 0 WHERE instance = ?", insertProbe(sql)) == 1;
+        return sql.execute("UPDATE heartbeats SET beat = 0 WHERE instance = ?", insertProbeRow(sql)) == 1;
     }
 
-    private static String insertProbe(DSLContext sql) {
+    private static String insertProbeRow(DSLContext sql) {
         String probe = UUID.randomUUID().toString();
         sql.insertInto(HEARTBEATS)
                 .set(HEARTBEATS.INSTANCE, probe)
@@ -52,11 +52,11 @@ record EngineProbe(Transactions transactions) {
     }
 
     private boolean locksRow(String probe, String lock) {
-        return transactions.read(holder -> finds(holder, probe, lock)
-                && !transactions.read(other -> finds(other, probe, "FOR UPDATE SKIP LOCKED")));
+        return transactions.read(holder -> findsProbeRow(holder, probe, lock)
+                && !transactions.read(other -> findsProbeRow(other, probe, "FOR UPDATE SKIP LOCKED")));
     }
 
-    private static boolean finds(DSLContext sql, String probe, String lock) {
+    private static boolean findsProbeRow(DSLContext sql, String probe, String lock) {
         return sql.fetchOne("SELECT beat FROM heartbeats WHERE instance = ? " + lock, probe) != null;
     }
 
@@ -68,7 +68,7 @@ record EngineProbe(Transactions transactions) {
                     .execute();
             return false;
         } catch (DataAccessException e) {
-            if (CHECK_VIOLATED.contains(TransactionRunner.errorCode(e))) {
+            if (CHECK_VIOLATION_CODES.contains(TransactionRunner.errorCode(e))) {
                 return true;
             }
             throw e;

@@ -9,8 +9,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event for the metrics. The result of a request is reported every time. A change is reported once, after its COMMIT
- * is confirmed, so it is not counted if that confirmation is lost.
+ * An event for the metrics. An event named {@code ...Requested} is reported for every request, whatever its answer. A change in the
+ * database is reported after its COMMIT is confirmed, so it is not counted if that confirmation is lost. A <em>claim</em> is a worker's
+ * exclusive right, for the time of a lease, to make one provider call for a refund and to write the result.
  */
 public sealed interface MetricEvent {
 
@@ -26,14 +27,14 @@ public sealed interface MetricEvent {
     /** A worker tried to write the result of its claim. */
     record WriteRequested(WriteAnswer answer) implements MetricEvent {}
 
-    /** A reply was stored after its claim had ended. */
+    /** A provider's reply was stored after the claim that made the call had ended. */
     record LateReply() implements MetricEvent {}
 
-    /** A claim took over an expired lease. */
+    /** A worker claimed a refund whose previous claim's lease had expired. */
     record TakenOver() implements MetricEvent {}
 
     /**
-     * Evidence was stored.
+     * A provider's reply or webhook was stored.
      *
      * @param kind the value of {@code provider_observations.kind}
      * @param matched whether it belongs to a known refund
@@ -41,7 +42,7 @@ public sealed interface MetricEvent {
     record EvidenceStored(String kind, boolean matched) implements MetricEvent {}
 
     /**
-     * A refund made a transition that has an outgoing event. Not reported for new refunds, accepted or refused.
+     * A refund changed its state in a way that its caller is notified of. Not reported for new refunds, accepted or refused.
      *
      * @param reviewReason why it is in review; null unless it is
      * @param sinceAccepted how long after its acceptance, by the database's clock
@@ -49,6 +50,6 @@ public sealed interface MetricEvent {
     record StateChanged(RefundState state, @Nullable String reviewReason, Duration sinceAccepted)
             implements MetricEvent {}
 
-    /** An admission ran out before a claim used it, and the refund was admitted again. */
+    /** The dispatcher let a refund make its next call, but no worker claimed it in time, so the dispatcher has released it again. */
     record AdmissionExpired() implements MetricEvent {}
 }

@@ -28,17 +28,18 @@ public final class OperatorActions {
         CORRECT_PAYMENT,
         /** An operator found a payment at its provider, and registered it for a caller. */
         REGISTER_PAYMENT,
-        /** An operator had a registered payment read again at its provider. */
+        /** An operator had the provider asked again about a registered payment. */
         READ_PAYMENT,
         /** An operator erased the text of a payment's records that may be personal. */
         ERASE_PAYMENT,
         /** An operator marked a refund whose money came back as dealt with. */
         HANDLE_RETURN,
-        /** An operator decided a review without a second operator's approval. */
+        /** An operator decided a refund in manual review, or a question about a payment, without a second operator's approval. */
         RESOLVE,
         PROPOSE_RESOLUTION,
         APPROVE_RESOLUTION,
         REJECT_RESOLUTION,
+        /** An operator dismissed a provider's report that matches none of our refunds or payments. */
         DISMISS_ORPHAN,
         PAUSE,
         RESUME,
@@ -52,6 +53,7 @@ public final class OperatorActions {
         /** An operator cancelled a batch, or rejected it before its approval. */
         CANCEL_BATCH,
         IMPORT_SETTLEMENT,
+        /** An operator explained a difference between a provider's settlement file and our records. */
         EXPLAIN_DIFFERENCE,
         /** An operator retried an outgoing event whose delivery had been given up. */
         REDRIVE,
@@ -63,7 +65,7 @@ public final class OperatorActions {
         CONFIRM_NOT_RESTORED,
         /** An operator downloaded a list. */
         EXPORT,
-        /** An operator logged in at the desk. */
+        /** An operator logged in to the operators' web application. */
         LOG_IN
     }
 

@@ -15,27 +15,27 @@ public enum PausePoint {
     BEFORE_COMMIT,
     /** The COMMIT is confirmed and the transaction's result is not returned yet. */
     COMMITTED,
-    /** The database has allowed the provider call, and the worker has not yet checked that it is still in time. */
+    /** The database has allowed the provider call, and the worker has not yet checked that the deadline for starting it has not passed. */
     CALL_BEGUN,
     /** All checks have passed; the request is sent next. */
     BEFORE_REQUEST,
     /** The provider's reply is read and not yet stored. */
     REPLY_RECEIVED;
 
-    private static volatile Consumer<PausePoint> armed = point -> {};
+    private static volatile Consumer<PausePoint> hookOfTest = point -> {};
 
     /** Runs the test's hook, if one is armed. */
     public void reach() {
-        armed.accept(this);
+        hookOfTest.accept(this);
     }
 
     /** For tests: {@code hook} runs on every thread that gets to a point, until {@link #disarm}. It may block or throw. */
     static void arm(Consumer<PausePoint> hook) {
-        armed = hook;
+        hookOfTest = hook;
     }
 
     /** For tests: all points do nothing again. */
     static void disarm() {
-        armed = point -> {};
+        hookOfTest = point -> {};
     }
 }

@@ -33,11 +33,11 @@ public final class PlainSql {
 
     /** Reads a result set that is positioned on its first row. */
     public interface RowReader<T> {
-        /** May move on to further rows. */
+        /** May call {@code rows.next()} to read further rows. */
         T read(ResultSet rows) throws SQLException;
     }
 
-    /** Null if there is no row. */
+    /** Runs a SELECT and returns what {@code reader} makes of its result; null if there is no row. */
     public static <T> @Nullable T query(DSLContext sql, String text, RowReader<T> reader, @Nullable Object... values) {
         try (PreparedStatement statement = connection(sql).prepareStatement(text);
                 ResultSet rows = bind(statement, values).executeQuery()) {
@@ -47,7 +47,7 @@ public final class PlainSql {
         }
     }
 
-    /** Reads every row; {@code reader} must not move on. */
+    /** Reads every row; {@code reader} must not call {@code next()}. */
     public static <T> List<T> list(DSLContext sql, String text, RowReader<T> reader, @Nullable Object... values) {
         List<T> all = new ArrayList<>();
         query(
@@ -88,7 +88,7 @@ public final class PlainSql {
                         .toArray());
     }
 
-    /** The rows that wait for the commit, by table. */
+    /** The rows to insert just before the commit, by table. */
     private record DeferredInserts(Map<Table<?>, List<TableRecord<?>>> rows) {}
 
     /** From now on, {@link #insertOrDefer} gathers the rows of this transaction, and inserts each table's together before the commit. */
@@ -101,7 +101,10 @@ public final class PlainSql {
         });
     }
 
-    /** Inserts a row that this transaction does not read again. Returns its generated id; null if the row is gathered. */
+    /**
+     * Inserts a row that this transaction does not read again. Returns its generated id; null if {@link #deferInserts} has postponed the
+     * insert.
+     */
     public static @Nullable Long insertOrDefer(DSLContext sql, TableRecord<?> row) {
         if (sql.data(DeferredInserts.class) instanceof DeferredInserts deferred) {
             deferred.rows()

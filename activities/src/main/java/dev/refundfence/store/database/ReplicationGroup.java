@@ -16,9 +16,9 @@ public record ReplicationGroup(
         @Nullable String id, @Nullable String requiredFix) {
 
     private static final int COMMAND_DENIED = 1142;
-    private static final String STATISTICS = "performance_schema.replication_group_member_stats";
+    private static final String MEMBER_STATS_TABLE = "performance_schema.replication_group_member_stats";
     // The part of view_id before the colon is generated when the group is bootstrapped.
-    private static final String BOOTSTRAP = "SELECT SUBSTRING_INDEX(MAX(view_id), ':', 1) FROM " + STATISTICS
+    private static final String SELECT_BOOTSTRAP_ID = "SELECT SUBSTRING_INDEX(MAX(view_id), ':', 1) FROM " + MEMBER_STATS_TABLE
             + " WHERE member_id = @@server_uuid AND view_id <> ''";
     private static final ReplicationGroup NONE = new ReplicationGroup(null, null);
 
@@ -39,13 +39,13 @@ public record ReplicationGroup(
             return new ReplicationGroup(null, "set group_replication_consistency=BEFORE_ON_PRIMARY_FAILOVER");
         }
         try {
-            Object drawn = sql.fetchValue(BOOTSTRAP); // MySQL only.
-            return drawn == null ? NONE : new ReplicationGroup(name + ":" + drawn, null);
+            Object bootstrapId = sql.fetchValue(SELECT_BOOTSTRAP_ID); // MySQL only.
+            return bootstrapId == null ? NONE : new ReplicationGroup(name + ":" + bootstrapId, null);
         } catch (DataAccessException e) {
             if (Transactions.errorCode(e) != COMMAND_DENIED) {
                 throw e;
             }
-            return new ReplicationGroup(null, "GRANT SELECT ON " + STATISTICS + " TO the application's user");
+            return new ReplicationGroup(null, "GRANT SELECT ON " + MEMBER_STATS_TABLE + " TO the application's user");
         }
     }
 }

@@ -11,8 +11,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a periodic task look at every row of a large index range at a fixed cost per pass. Each call examines the next {@link #WINDOW}
- * rows, and after the last row the scan starts again. Example: of 100,000 held refunds, each is examined once in 200 passes.
+ * Lets a periodic task look at every row of a large index range at a fixed cost per pass. Each call examines the next {@link #WINDOW} rows,
+ * and after the last row the scan starts again. Example: in a range of 100,000 rows, each is examined once in 200 calls.
  *
  * <p>The position is kept in memory, so the task must keep its scan between passes. Thread-safe; concurrent calls may examine the same
  * rows.
@@ -22,7 +22,7 @@ public final class RollingScan {
     /** How many rows one call examines. */
     public static final int WINDOW = 500;
 
-    private static final String FOUND = "found";
+    private static final String IS_WANTED_COLUMN = "found";
 
     private final Table<?> index;
     private final Condition range;
@@ -36,11 +36,11 @@ public final class RollingScan {
         this.key = List.copyOf(key);
     }
 
-    /** The key columns of at most {@code limit} rows of the next window that are {@code wanted}. The next call goes on after them. */
+    /** Examines the next window, and returns the key columns of at most {@code limit} rows that match {@code wanted}. */
     public List<Record> next(DSLContext sql, Condition wanted, int limit) {
         List<Field<?>> columns = key.stream().<Field<?>>map(SortField::$field).toList();
         var ordered = sql.select(columns)
-                .select(DSL.when(wanted, true).otherwise(false).as(FOUND))
+                .select(DSL.when(wanted, true).otherwise(false).as(IS_WANTED_COLUMN))
                 .from(index)
                 .where(range)
                 .orderBy(key);
@@ -53,7 +53,7 @@ public final class RollingScan {
                         .limit(WINDOW)
                         .fetch();
         List<Record> found = window.stream()
-                .filter(row -> row.get(FOUND, Boolean.class))
+                .filter(row -> row.get(IS_WANTED_COLUMN, Boolean.class))
                 .limit(limit)
                 .toList();
         if (found.size() == limit) {

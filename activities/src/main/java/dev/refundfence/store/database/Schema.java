@@ -40,7 +40,7 @@ public final class Schema {
         if (applicationUser != null && !applicationUser.equals(migrating.user())) {
             locations.add(GRANTS);
             String accounts = hosts.stream()
-                    .map(host -> quoted(applicationUser) + "@" + quoted(host))
+                    .map(host -> quoteIdentifier(applicationUser) + "@" + quoteIdentifier(host))
                     .collect(Collectors.joining(", "));
             flyway.placeholders(Map.of("accounts", accounts, "schema", name(migrating.url())));
         }
@@ -48,13 +48,16 @@ public final class Schema {
                 .migrate();
     }
 
-    private static String quoted(String name) {
+    private static String quoteIdentifier(String name) {
         return "`" + name.replace("`", "``") + "`";
     }
 
-    /** The host of the account that this login gets from this machine. The migration user may not list accounts. */
+    /**
+     * The host part of the {@code 'user'@'host'} account that this login matches from this machine. It logs in to find out, because the
+     * migrating user may lack the right to list accounts.
+     */
     public static String hostOf(DatabaseLogin login) throws SQLException {
-        // Without the schema, which a new user may not open yet.
+        // Connect without the schema's name, because a new user has no privileges on the schema yet.
         String server = login.url().replaceFirst("(//[^/]*/)[^?]*", "$1");
         try (Connection connection = DriverManager.getConnection(server, login.user(), login.password());
                 Statement statement = connection.createStatement();

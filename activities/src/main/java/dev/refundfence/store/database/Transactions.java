@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The store's transactions: adds its pools, retry limits, witnesses, metric events and pause points to {@link TransactionRunner}. Thread-safe. */
+/**
+ * Adds the store's pools, retry limits, detection of lost commits, metric events and test hooks to {@link TransactionRunner}. Thread-safe.
+ */
 public final class Transactions extends TransactionRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
@@ -24,8 +26,8 @@ public final class Transactions extends TransactionRunner {
     /** How often a transaction is tried when locks are busy. A row that stays locked for longer indicates a bug. */
     static final int MAX_TRIES = 4;
 
-    // The order of locks prevents deadlocks within a payment. InnoDB's checks of unique keys can still cause one
-    // between payments.
+    // Locking rows in a fixed order prevents deadlocks between transactions on one payment. InnoDB's checks of unique keys can still cause
+    // one between payments.
     private static final int MAX_DEADLOCK_TRIES = 4;
 
     private final DataSource dataSource;
@@ -49,7 +51,7 @@ public final class Transactions extends TransactionRunner {
         this(dataSource, event -> {});
     }
 
-    /** Until {@link #endRequest}, this thread serves a waiting caller: it uses {@code pool} and waits for a lock only once. */
+    /** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock time-out. */
     public void beginRequest(DataSource pool) {
         requestPool.set(pool);
     }
@@ -59,19 +61,19 @@ public final class Transactions extends TransactionRunner {
         requestPool.remove();
     }
 
-    /** What this process remembers of the commits that it has made here. */
+    /** This process's latest commits, remembered in order to notice when a failover or a restore has lost them. */
     public Witnesses witnesses() {
         return witnesses;
     }
 
-    /** The instance that runs the transaction of {@code sql}. */
+    /** The {@code Transactions} object that runs the transaction of {@code sql}. */
     public static Transactions of(DSLContext sql) {
         return (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
     }
 
     /**
-     * Spares the transaction of {@code sql} the heartbeat by which {@link Witnesses} detects lost commits. Use it only if a failover may
-     * lose the commit unnoticed: nobody is told of it, and its work would simply be done again.
+     * Stops the transaction of {@code sql} from raising the counter by which {@link Witnesses} detects lost commits, which saves two
+     * statements. Use it only if losing the commit would be harmless: nobody is told of it, and its work would simply be done again.
      */
     public static void skipHeartbeat(DSLContext sql) {
         sql.data(Witnesses.class, true);
@@ -96,7 +98,7 @@ public final class Transactions extends TransactionRunner {
         try {
             listener.accept(event);
         } catch (RuntimeException e) {
-            // Only the type: the event may contain text from a caller.
+            // Log only the event's type, because the event may contain text from a caller.
             LOG.error("metric event {} could not be counted", event.getClass().getSimpleName(), e);
         }
     }
@@ -162,8 +164,8 @@ public final class Transactions extends TransactionRunner {
                 while (!beforeCommit.isEmpty()) {
                     beforeCommit.remove().run();
                 }
-                // The heartbeat comes last, so that this transaction waits for no other lock while it holds the
-                // heartbeat's row.
+                // The counter that detects lost commits is raised last. All threads share its row, so whoever has locked that row must not
+                // wait for another lock.
                 if (sql.data(Witnesses.class) == null) {
                     witnesses.raiseHeartbeat(sql);
                 }

@@ -7,9 +7,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits which callers' data the operator whose HTTP request this thread serves may see. Example: for an operator who is limited to
- * {@code shop}, lists leave out the refunds of {@code outlet}, and its batches and proposals are not found. Every other thread sees all
- * callers.
+ * Limits the callers whose data this thread may see, while it serves an operator's HTTP request. Example: for an operator who is limited to
+ * the caller {@code shop}, lists leave out the refunds of the caller {@code outlet}, and the batches of {@code outlet} are not found. Every
+ * other thread sees all callers.
  */
 public final class VisibleCallers {
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects lost commits. This process remembers some of its latest confirmed commits, the <em>witnesses</em>. A database that lacks one of
  * them was restored or has failed over to a stale replica (docs/explanation/failover.md). The <em>epoch</em> rises each time an operator
- * accepts such a loss.
+ * accepts such a loss. A <em>check</em> is each instance's periodic search for its witnesses; a successful one grants a <em>lease</em>, the
+ * time for which the instance may send and cancel refunds.
  *
  * <p>By default a transaction raises this process's heartbeat, a counter in the table {@code heartbeats}, before it commits. That costs two
  * statements, so the transactions that every refund needs use a row that they write anyway: {@link #witnessTransition} and
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Witnesses {
 
-    // More than one, because threads do not report their commits in the order of committing.
+    // Several sends are remembered, because the last one that a thread reports need not be the last one committed.
     private static final int REMEMBERED_SENDS = 4;
 
     /** The name of the server in SQL. MariaDB has no UUID and skips the versioned comment. */
@@ -43,12 +44,12 @@ public final class Witnesses {
                 AND (SELECT COUNT(called_at) FROM refund_attempts WHERE claim_id IN (?, ?, ?, ?)) = ?))""";
 
     private final String instance = UUID.randomUUID().toString();
-    private final List<String> sends = new ArrayList<>();
+    private final List<String> sendClaimIds = new ArrayList<>();
     // Rows of refund_transitions by id, with their times, because a restored database gives the same ids to new rows.
     private final Map<Long, Instant> transitions = new HashMap<>();
     private long epoch;
     private long lastIssuedBeat;
-    private long beat;
+    private long confirmedBeat;
     private @Nullable Long leaseEndNanos;
     private long checkedServerStart = Long.MAX_VALUE;
     private volatile Runnable transferPublisher = () -> {};
@@ -56,7 +57,7 @@ public final class Witnesses {
     /**
      * A heartbeat that is about to be written.
      *
-     * @param transitions the ids and times of the transitions that no earlier heartbeat covers
+     * @param transitions the ids and times of this process's rows in {@code refund_transitions} that no check has found yet
      */
     public record Heartbeat(String instance, long beat, long epoch, Map<Long, Instant> transitions) {
 
@@ -74,14 +75,18 @@ public final class Witnesses {
         }
     }
 
-    /** Makes this row of {@code refund_transitions} the witness of the transaction of {@code sql}. The next check looks for it. */
+    /**
+     * Remembers this row of {@code refund_transitions} once {@code sql} commits, instead of a heartbeat. The next check looks for the row.
+     */
     public static void witnessTransition(DSLContext sql, long id, Instant at) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
         Transactions.skipHeartbeat(sql);
         Transactions.afterCommit(sql, () -> witnesses.rememberTransition(id, at));
     }
 
-    /** Makes the record that this send has begun the witness of the transaction of {@code sql}. Each later send looks for it. */
+    /**
+     * Remembers this send's row of {@code refund_attempts} once {@code sql} commits, instead of a heartbeat. Later sends look for the row.
+     */
     public static void witnessSend(DSLContext sql, long inEpoch, UUID claimId) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
         Transactions.skipHeartbeat(sql);
@@ -97,8 +102,8 @@ public final class Witnesses {
     private synchronized void rememberSend(long inEpoch, UUID claimId) {
         advanceEpoch(inEpoch);
         if (inEpoch == epoch) {
-            sends.addFirst(claimId.toString());
-            sends.subList(Math.min(REMEMBERED_SENDS, sends.size()), sends.size())
+            sendClaimIds.addFirst(claimId.toString());
+            sendClaimIds.subList(Math.min(REMEMBERED_SENDS, sendClaimIds.size()), sendClaimIds.size())
                     .clear();
         }
     }
@@ -106,7 +111,7 @@ public final class Witnesses {
     private synchronized void rememberBeat(long inEpoch, long confirmed) {
         advanceEpoch(inEpoch);
         if (inEpoch == epoch) {
-            beat = Math.max(beat, confirmed);
+            confirmedBeat = Math.max(confirmedBeat, confirmed);
         }
     }
 
@@ -114,9 +119,9 @@ public final class Witnesses {
     private void advanceEpoch(long seen) {
         if (seen > epoch) {
             epoch = seen;
-            sends.clear();
+            sendClaimIds.clear();
             transitions.clear();
-            beat = 0;
+            confirmedBeat = 0;
         }
     }
 
@@ -132,11 +137,11 @@ public final class Witnesses {
 
     /** The parameters of {@link #ARE_PRESENT}. */
     public synchronized List<Object> presenceParameters() {
-        List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, beat));
-        Stream.concat(sends.stream(), Stream.generate(() -> ""))
+        List<Object> values = new ArrayList<>(List.of(epoch, epoch, instance, confirmedBeat));
+        Stream.concat(sendClaimIds.stream(), Stream.generate(() -> ""))
                 .limit(REMEMBERED_SENDS)
                 .forEach(values::add);
-        values.add(sends.size());
+        values.add(sendClaimIds.size());
         return values;
     }
 
@@ -146,8 +151,8 @@ public final class Witnesses {
     }
 
     /**
-     * Remembers the confirmed heartbeat of a check. A database loses its newest commits first, so the transitions before this heartbeat can
-     * be forgotten.
+     * Remembers the heartbeat that a check has committed, and forgets the transitions before it. A database loses its newest commits first,
+     * so it cannot lose those transitions and keep the heartbeat.
      */
     public synchronized void confirm(Heartbeat heartbeat, long inEpoch) {
         heartbeat.transitions().forEach(transitions::remove);
@@ -156,14 +161,17 @@ public final class Witnesses {
 
     private record BeatInEpoch(long epoch, long beat) {}
 
-    /** Raises the heartbeat in the transaction of {@code sql}. A stored beat below the remembered one is evidence of a loss, and is left for the next check. */
+    /**
+     * Raises the heartbeat in the transaction of {@code sql}. If the stored counter is below the remembered one, commits were lost. The
+     * counter is then left unchanged, so that the next check notices the loss.
+     */
     void raiseHeartbeat(DSLContext sql) {
         BeatInEpoch remembered;
         synchronized (this) {
             if (!hasStartedChecking()) {
                 return;
             }
-            remembered = new BeatInEpoch(epoch, beat);
+            remembered = new BeatInEpoch(epoch, confirmedBeat);
         }
         BeatInEpoch stored = PlainSql.query(
                 sql,
@@ -198,9 +206,7 @@ public final class Witnesses {
         leaseEndNanos = startedNanos + lease.toNanos();
     }
 
-    /**
-     * Records that since the server's start at this {@link #SERVER_START}, every instance has checked its witnesses or has stopped sending.
-     */
+    /** Records that since the database server started at {@code serverStart}, every instance has made a check or has stopped sending. */
     public synchronized void markRestartChecked(long serverStart) {
         checkedServerStart = serverStart;
     }
@@ -212,8 +218,8 @@ public final class Witnesses {
     }
 
     /**
-     * Copies the number of recorded bank transfers to Temporal, so that a failover cannot lose one unnoticed. Throws
-     * {@code CommitUnknownException} if it cannot.
+     * Stores in Temporal how many bank transfers to customers the operators have recorded, so that a failover cannot lose one unnoticed.
+     * Throws {@code CommitUnknownException} if it cannot.
      */
     public void publishTransfers() {
         transferPublisher.run();

@@ -34,34 +34,34 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 
 /**
- * Counts open work for the metrics and the desk. Each count stops at a limit, so its cost grows neither with the backlog nor with the
- * number of closed refunds. Thread-safe.
+ * Counts open work for the metrics and the operators' web pages. Each count stops at a limit, so its cost grows neither with the backlog
+ * nor with the number of closed refunds. Thread-safe.
  */
 public record BacklogCounts(Transactions transactions) {
     /** Counting stops here for each provider and state. Other counts stop at {@link WaitingRefunds#MAX_PER_GROUP}. */
     public static final int MAX_COUNTED_JOBS = 10_000;
 
-    /** How many claims, of all providers together, {@link #callsByHour} looks at. */
+    /** How many rows of {@code refund_attempts}, of all providers together, {@link #callsByHour} looks at. */
     public static final int SAMPLED_CALLS = 10_000;
 
-    private static final List<RefundState> OPEN = Arrays.stream(RefundState.values())
+    private static final List<RefundState> OPEN_STATES = Arrays.stream(RefundState.values())
             .filter(state -> !state.isClosed())
             .toList();
 
     private static final int AGE_SAMPLE_SIZE = 50;
-    private static final Field<Long> OLDEST =
+    private static final Field<Long> OLDEST_AGE_SECONDS =
             DSL.field("TIMESTAMPDIFF(SECOND, MIN({0}), {1})", Long.class, REFUND_JOBS.CREATED_AT, DatabaseClock.NOW);
-    private static final Field<Long> LONGEST_WAIT =
+    private static final Field<Long> LONGEST_WAIT_SECONDS =
             DSL.field("TIMESTAMPDIFF(SECOND, MIN({0}), {1})", Long.class, REFUND_JOBS.WAITING_SINCE, DatabaseClock.NOW);
 
     /**
      * A snapshot of open work.
      *
-     * @param jobs the open refunds, with an entry for every open state of every provider that ever had a refund
-     * @param oldest by provider, the age in seconds of its oldest open refund, or zero. Refunds that are held, in
-     *     review or waiting for a top-up are left out
-     * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
-     * @param held how many refunds are held, by cause of the hold
+     * @param countOpenRefunds the open refunds, with an entry for every open state of every provider that ever had a refund
+     * @param oldestAgeByProvider by provider, the age in seconds of its oldest open refund, or zero. Refunds that are held, in review or
+     *     waiting for a top-up are left out
+     * @param countReviewsByReason how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
+     * @param held how many refunds are held, that is wait without a time limit for something like an approval, by cause
      * @param longestHeld by cause, the longest present hold in seconds, or zero
      */
     public record Backlog(
@@ -86,11 +86,11 @@ public record BacklogCounts(Transactions transactions) {
      */
     public Backlog read() {
         return transactions.read(sql -> new Backlog(
-                jobs(sql),
-                oldest(sql),
-                reviews(sql),
+                countOpenRefunds(sql),
+                oldestAgeByProvider(sql),
+                countReviewsByReason(sql),
                 aggregateHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MAX_PER_GROUP),
-                aggregateHeld(sql, LONGEST_WAIT, 1),
+                aggregateHeld(sql, LONGEST_WAIT_SECONDS, 1),
                 alerts(sql)));
     }
 
@@ -111,8 +111,8 @@ public record BacklogCounts(Transactions transactions) {
     }
 
     /**
-     * The providers that have refunds, read by skipping through the index. Filtering by provider lets other queries use
-     * an index range.
+     * The providers that have refunds; cheap, as it is a loose index scan. Other queries need them because the index starts with the
+     * provider.
      */
     static List<String> providers(DSLContext sql) {
         return sql.select(REFUND_JOBS.PROVIDER)
@@ -125,8 +125,8 @@ public record BacklogCounts(Transactions transactions) {
      * The calls to one provider in one hour.
      *
      * @param hoursAgo 0 for the last sixty minutes, up to 23
-     * @param all sends and look-ups
-     * @param errors the calls that did not reach it or got no usable answer
+     * @param all the number of calls: requests to pay a refund (sends), and queries for its status
+     * @param errors the calls that did not reach the provider or got no usable answer
      * @param sent all sends that were begun, including the unknown and failed ones
      * @param unknown the sends without a usable answer
      * @param failed the sends that were refused, failed or did not get through
@@ -134,7 +134,7 @@ public record BacklogCounts(Transactions transactions) {
     public record HourlyCalls(
             String provider, int hoursAgo, int all, int lastMinute, int errors, int sent, int unknown, int failed) {}
 
-    /** Counts the calls of the last day among the newest {@link #SAMPLED_CALLS} claims. Hours without any are missing. */
+    /** Counts the last day's provider calls among the newest {@link #SAMPLED_CALLS} attempts. Hours without any are missing. */
     public List<HourlyCalls> callsByHour() {
         Field<Integer> hoursAgo = DSL.field(
                         "TIMESTAMPDIFF(HOUR, {0}, {1})", Integer.class, REFUND_ATTEMPTS.CALLED_AT, DatabaseClock.NOW)
@@ -153,13 +153,16 @@ public record BacklogCounts(Transactions transactions) {
                         DSL.count().filterWhere(isSend),
                         DSL.count().filterWhere(isSend, outcome.eq("unknown").or(abandoned)),
                         DSL.count().filterWhere(isSend, outcome.in("declined", "failed", "not_sent")))
-                .from(callsWithin(Duration.ofDays(1)))
+                .from(recentCallsWithRefunds(Duration.ofDays(1)))
                 .groupBy(REFUND_JOBS.PROVIDER, hoursAgo)
                 .fetch(Records.mapping(HourlyCalls::new)));
     }
 
-    /** The newest calls within {@code time}, joined with their refunds. The subquery is named like its table. */
-    private static Table<?> callsWithin(Duration time) {
+    /**
+     * The newest calls within {@code time}, joined with their refunds. The subquery has its table's name, so that the columns of
+     * {@code REFUND_ATTEMPTS} can select from it.
+     */
+    private static Table<?> recentCallsWithRefunds(Duration time) {
         Field<Instant> start = DatabaseClock.nowPlus(time.negated());
         return DSL.select(
                         REFUND_ATTEMPTS.JOB_ID,
@@ -176,13 +179,13 @@ public record BacklogCounts(Transactions transactions) {
                 .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID), REFUND_ATTEMPTS.CALLED_AT.gt(start));
     }
 
-    private static List<JobCount> jobs(DSLContext sql) {
+    private static List<JobCount> countOpenRefunds(DSLContext sql) {
         return providers(sql).stream()
-                .flatMap(provider -> OPEN.stream().map(state -> jobs(sql, provider, state)))
+                .flatMap(provider -> OPEN_STATES.stream().map(state -> countOpenRefunds(sql, provider, state)))
                 .toList();
     }
 
-    private static JobCount jobs(DSLContext sql, String provider, RefundState state) {
+    private static JobCount countOpenRefunds(DSLContext sql, String provider, RefundState state) {
         Condition these = REFUND_JOBS.PROVIDER.eq(provider).and(REFUND_JOBS.STATE.eq(state.word()));
         return new JobCount(
                 provider,
@@ -195,7 +198,7 @@ public record BacklogCounts(Transactions transactions) {
                 DSL.selectOne().from(index).where(range).limit(most).asTable("counted"));
     }
 
-    private static Map<String, Long> oldest(DSLContext sql) {
+    private static Map<String, Long> oldestAgeByProvider(DSLContext sql) {
         Map<String, Long> oldest = new HashMap<>();
         providers(sql).forEach(provider -> oldest.put(provider, 0L));
         // The index orders refunds by the start of their present wait, not by their age. So the first 50 of each group
@@ -205,14 +208,14 @@ public record BacklogCounts(Transactions transactions) {
                 group -> group.waitsFor().equals(WaitingRefunds.PROVIDER) || Waits.stopReason(group.waitsFor()) != null,
                 DSL.noCondition(),
                 AGE_SAMPLE_SIZE);
-        oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, OLDEST)
+        oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, OLDEST_AGE_SECONDS)
                 .from(WaitingRefunds.joinRefunds(first))
                 .groupBy(REFUND_JOBS.PROVIDER)
-                .fetchMap(REFUND_JOBS.PROVIDER, OLDEST));
+                .fetchMap(REFUND_JOBS.PROVIDER, OLDEST_AGE_SECONDS));
         return oldest;
     }
 
-    private static Map<String, Long> reviews(DSLContext sql) {
+    private static Map<String, Long> countReviewsByReason(DSLContext sql) {
         Table<?> open = Reviews.oldestOpenReviews(sql, Set.of(), null, null);
         Field<String> reason = Objects.requireNonNull(open.field("reason", String.class));
         Field<Long> count = DSL.count().coerce(Long.class);

@@ -24,13 +24,14 @@ import org.jooq.Result;
 import org.jooq.impl.DSL;
 
 /**
- * The check behind {@code ./refunds verify}. It recomputes each payment's balance and cases from its refunds and
- * outflows, and compares them with the stored ones. It asks no provider, and changes nothing. Thread-safe.
+ * The check behind {@code ./refunds verify}. It recomputes each payment's balance and its cases (questions for operators about its money)
+ * from its refunds and its outflows (money that has left the payment), and compares them with the stored ones. It asks no provider, and
+ * changes nothing. Thread-safe.
  */
 public record ConsistencyCheck(Transactions transactions) {
-    private static final int PAGE = 500;
+    private static final int PAYMENTS_PER_PAGE = 500;
 
-    private static final List<Field<? extends Number>> SUMS =
+    private static final List<Field<? extends Number>> BALANCE_COLUMNS =
             List.of(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, PAYMENTS.OUTSIDE_MINOR, PAYMENTS.EXCESS_MINOR);
 
     /**
@@ -55,7 +56,7 @@ public record ConsistencyCheck(Transactions transactions) {
         return found;
     }
 
-    /** How many cases, that is questions about a payment's money, wait for an operator. They are no inconsistency. */
+    /** How many questions about a payment's money wait for an operator. An open question is not an inconsistency. */
     public int openCases() {
         return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
     }
@@ -75,7 +76,7 @@ public record ConsistencyCheck(Transactions transactions) {
             Result<PaymentsRecord> page = sql.selectFrom(PAYMENTS)
                     .orderBy(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID)
                     .seek(afterCaller, afterPaymentId)
-                    .limit(PAGE)
+                    .limit(PAYMENTS_PER_PAGE)
                     .fetch();
             page.intoGroups(PAYMENTS.CALLER).forEach((caller, payments) -> {
                 Map<String, PaymentBooks> books = PaymentTables.readBooks(sql, caller, payments);
@@ -94,32 +95,31 @@ public record ConsistencyCheck(Transactions transactions) {
 
     private static List<Inconsistency> compare(PaymentsRecord stored, PaymentBooks books, List<CasesRecord> cases) {
         String where = "payment " + stored.getCaller() + "/" + stored.getPaymentId();
-        PaymentsRecord right = stored.original();
-        PaymentTables.setBalance(right, books);
+        PaymentsRecord recomputed = stored.original();
+        PaymentTables.setBalance(recomputed, books);
         List<Inconsistency> found = new ArrayList<>();
-        for (Field<? extends Number> sum : SUMS) {
-            if (!right.get(sum).equals(stored.get(sum))) {
+        for (Field<? extends Number> sum : BALANCE_COLUMNS) {
+            if (!recomputed.get(sum).equals(stored.get(sum))) {
                 found.add(new Inconsistency(
                         sum.getName(),
                         where,
-                        right.get(sum).longValue(),
+                        recomputed.get(sum).longValue(),
                         stored.get(sum).longValue()));
             }
         }
-        // A payment that is wrongly flagged as plain hides refunds from the rules. A missing flag only slows a send.
-        if (stored.getPlain() && !right.getPlain()) {
+        // The flag "plain" says that only the caller's own, trouble-free refunds took money, so that most need not be loaded before a send.
+        // Wrongly set, it hides refunds from the checks for double payments. Wrongly unset, it only slows a send, and is not reported.
+        if (stored.getPlain() && !recomputed.getPlain()) {
             found.add(new Inconsistency("plain", where, 0, 1));
         }
-        Set<String> due = books.cases().stream().map(Cases::digest).collect(Collectors.toSet());
-        if (!due.equals(cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet()))) {
-            found.add(new Inconsistency("number of cases", where, due.size(), cases.size()));
+        Set<String> expectedCases = books.cases().stream().map(Cases::digest).collect(Collectors.toSet());
+        if (!expectedCases.equals(cases.stream().map(CasesRecord::getDigest).collect(Collectors.toSet()))) {
+            found.add(new Inconsistency("number of cases", where, expectedCases.size(), cases.size()));
         }
         return found;
     }
 
-    /**
-     * Finds outflows whose refund is missing or belongs to another payment, or that are booked for an unpaid refund.
-     */
+    /** Finds outflows whose refund is missing or belongs to another payment, or that are recorded as paid although their refund is not. */
     private static List<Inconsistency> outflowsWithoutRefund(DSLContext sql) {
         return sql.select(OUTFLOWS.JOB_ID, DSL.coalesce(OUTFLOWS.AMOUNT_MINOR, DSL.inline(0L)))
                 .from(OUTFLOWS)

@@ -23,19 +23,21 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single row of {@code database_identity}, for the length of one transaction. The row says which server the tables
- * live on, and which period of commits they may have lost. This class compares it with the server that the transaction
- * really runs on (docs/explanation/failover.md).
+ * The single row of {@code database_identity}, for the length of one transaction. The row says which server the tables live on, and which
+ * period of commits they may have lost. This class compares it with the server that the transaction really runs on
+ * (docs/explanation/failover.md). After a possible loss, nothing is sent until an operator <em>adopts</em> the database, that is accepts it
+ * as it is; the <em>epoch</em> counts the adoptions. A <em>lease</em> is the time for which an instance may send and cancel refunds after
+ * it has checked the database.
  */
 final class DatabaseIdentityRow {
 
     /**
-     * A second loss of commits within this time extends the first, however short the post-failover window is. A lost
-     * send may be repeated only while the provider remembers its key, and that time must count from the first loss. A
-     * refund that was first sent just before such a key expired relies on it for as long again. So this must be at
-     * least twice the life of a key, which is seven days at Adyen.
+     * Two losses of commits within this time are treated as one, which starts with the first. The reason: a send whose record is lost may
+     * be repeated only while the provider remembers its idempotency key, and that time must be measured from the first loss. A refund that
+     * is sent just before the end of that time needs its key for as long again. So this must be at least twice the life of a key, which is
+     * seven days at Adyen.
      */
-    private static final Duration SAME_LOSS_WITHIN = Duration.ofDays(30);
+    private static final Duration MERGE_LOSSES_WITHIN = Duration.ofDays(30);
 
     final DatabaseIdentityRecord row;
     final String server;
@@ -97,13 +99,13 @@ final class DatabaseIdentityRow {
     }
 
     /**
-     * Describes this database for Temporal's record. While a loss awaits an operator, the count of bank transfers is at
-     * least {@code transfersSeen}, so that lost transfers do not lower it.
+     * Describes this database for the record that Temporal keeps of it. While a loss awaits an operator, the number of operators' bank
+     * transfers to customers is at least {@code transfersSeen}, so that the record still shows how many are missing.
      */
     NamespaceBinding toBinding(Heartbeat heartbeat, long transfersSeen) {
         long transfers = Math.max(countTransfers(sql), row.getUnadopted() ? transfersSeen : 0);
         return new NamespaceBinding(
-                tables(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
+                describeSchema(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
     }
 
     static int countTransfers(DSLContext sql) {
@@ -113,7 +115,7 @@ final class DatabaseIdentityRow {
                 OUTFLOWS.KIND.eq(Outflow.Kind.TRANSFER.word()));
     }
 
-    private String tables() {
+    private String describeSchema() {
         return "schema " + sql.fetchValue("SELECT DATABASE()") + " (id "
                 + sql.select(DSL.max(DATABASE_ID.ID))
                         .from(DATABASE_ID)
@@ -151,16 +153,16 @@ final class DatabaseIdentityRow {
                                 witnesses.presenceParameters().toArray()))) {
             return new Loss("it lacks a commit that this instance has made", self);
         }
-        boolean lacksOwners = owner != null
+        boolean lacksCommitKnownToTemporal = owner != null
                 && (owner.epoch() > row.getEpoch() || (owner.epoch() == row.getEpoch() && !hasHeartbeat(owner)));
-        return lacksOwners ? new Loss("it lacks a commit that is recorded in Temporal", self) : null;
+        return lacksCommitKnownToTemporal ? new Loss("it lacks a commit that is recorded in Temporal", self) : null;
     }
 
     boolean hasHeartbeat(NamespaceBinding owner) {
         return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
     }
 
-    /** Stops all sends until an operator adopts the database. "It was not restored" is no longer a valid answer. */
+    /** Stops all sends until an operator adopts the database. Answering that it was not restored from a backup no longer suffices. */
     void markUnadopted(Loss loss, Duration lease) {
         // The lost commits are newer than the last surviving check of the instances that made them. Other instances'
         // checks are only a fallback, because they may have checked since the loss.
@@ -174,27 +176,28 @@ final class DatabaseIdentityRow {
 
     private void recordLossFrom(@Nullable Instant from) {
         row.setUnadopted(true);
-        closeQuestion();
+        clearHeartbeatGap();
         Instant now = DatabaseClock.read(sql);
-        // Keep the start of a recent earlier loss, so that the refunds which it has put in doubt stay in doubt.
+        // Keep the start of a recent earlier loss, so that refunds which may have been sent in that period are still treated as possibly
+        // sent.
         boolean continuesEarlierLoss = row.getLostUntil() != null
                 && (now.isBefore(row.getDoubtUntil())
-                        || now.isBefore(row.getLostUntil().plus(SAME_LOSS_WITHIN)));
+                        || now.isBefore(row.getLostUntil().plus(MERGE_LOSSES_WITHIN)));
         if (!continuesEarlierLoss) {
             row.setLostFrom(from);
             row.setEpochBeforeLoss(row.getEpoch());
         }
     }
 
-    private void closeQuestion() {
+    private void clearHeartbeatGap() {
         row.setHeartbeatGapFrom(null);
         row.setHeartbeatGapUntil(null);
         row.setCheckedUntil(null);
     }
 
     /**
-     * Records a gap in the heartbeats, which stops all sends until an operator says whether the database was restored.
-     * The times of an earlier loss are left alone, so that the answer "no" changes nothing.
+     * Records a gap in the heartbeats, which stops all sends until an operator says whether the database was restored. The times of an
+     * earlier loss are left alone, so that they still apply if the operator answers "not restored".
      */
     void recordHeartbeatGap(Instant since) {
         Instant now = DatabaseClock.read(sql).truncatedTo(ChronoUnit.SECONDS);
@@ -213,12 +216,12 @@ final class DatabaseIdentityRow {
                 + " WHERE at > UTC_TIMESTAMP(6)");
     }
 
-    /** Records that an instance on the old database may still confirm cancels for one lease from now. */
+    /** Records until when cancels may be lost: an instance on the old database can confirm them to callers for one more lease. */
     void recordOldLeaseEnd(Duration lease) {
         row.setCancelsLostUntil(DatabaseClock.read(sql).plus(lease));
     }
 
-    /** Accepts this server in a new epoch. Every open refund is then in doubt: treated as if it may have been sent. */
+    /** Accepts this server in a new epoch. Every open refund is then treated as possibly sent, as the record of its send may be lost. */
     void adopt(long epoch, FailoverMonitor.Settings settings) {
         if (state() == State.RESTORE_SUSPECTED) {
             row.setCancelsLostUntil(row.getHeartbeatGapUntil().plus(settings.lease()));
@@ -234,16 +237,16 @@ final class DatabaseIdentityRow {
     /** Clears the mark that stops all sends, and saves the row. */
     void allowSends() {
         row.setUnadopted(false);
-        closeQuestion();
+        clearHeartbeatGap();
         save();
     }
 
     /** Records the present server as the one that the tables live on. Returns whether the server has changed. */
     boolean recordPresentServer() {
-        boolean moves = !server.equals(row.getServer());
+        boolean hasMoved = !server.equals(row.getServer());
         row.setServer(server);
         row.setServerGroup(group);
-        return moves;
+        return hasMoved;
     }
 
     void writeHeartbeat(Heartbeat heartbeat, boolean temporalWorks) {

@@ -28,15 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the database may have lost commits, or that another has replaced it, and lets an operator decide how to
- * go on (docs/explanation/failover.md).
+ * Notices that the database may have lost commits, or that another has replaced it, and lets an operator decide how to go on
+ * (docs/explanation/failover.md).
  *
- * <p>The <em>binding</em> ({@link NamespaceBinding}) is Temporal's record of which database owns the namespace. The
- * <em>lease</em> is the time for which this process may send after a check; it is not a claim's lease. A
- * <em>challenge</em> is a flag in the binding by which an unadopted database asks whether the owner is still in use.
- * An answer shows that this is a copy, and not a failover. A <em>witness</em> is a recent commit that an instance or
- * Temporal remembers, and that the database must still have. To <em>adopt</em> a database is to accept it although it
- * may have lost commits; the <em>epoch</em> counts the adoptions.
+ * <p>The <em>binding</em> ({@link NamespaceBinding}) is Temporal's record of which database, the <em>owner</em>, holds the refunds of its
+ * namespace. The <em>lease</em> is the time for which this process may send after a check; it is not a claim's lease. A <em>challenge</em>
+ * is a flag in the binding by which an unadopted database asks whether the owner is still in use. An answer shows that this is a copy, and
+ * not a failover. A <em>witness</em> is a recent commit that an instance or Temporal remembers, and that the database must still have. To
+ * <em>adopt</em> a database is to accept it although it may have lost commits; the <em>epoch</em> counts the adoptions.
  *
  * <p>Methods throw the store's exceptions, and {@link NamespaceBinding.UnavailableException}. Thread-safe.
  */
@@ -48,9 +47,9 @@ public final class FailoverMonitor {
 
     // This many answered challenges prove that the original database is still in use. One is not enough, because it may
     // come from an instance that is just moving to this server.
-    private static final int ANSWERS_OF_A_LIVE_OWNER = 2;
+    private static final int ANSWERS_PROVING_ORIGINAL_IN_USE = 2;
     private static final int BINDING_WRITE_TRIES = 5;
-    private static final String NOT_PUBLISHED =
+    private static final String TRANSFER_NOT_COUNTED_MESSAGE =
             "the transfer is stored, but Temporal has not counted it, so a failover could lose it unnoticed: repeat the request";
 
     private final Transactions transactions;
@@ -62,20 +61,18 @@ public final class FailoverMonitor {
     // The binding as this process last read or wrote it.
     private @Nullable NamespaceBinding lastBinding;
     private boolean lastWriteFailed;
-    private int answersFromElsewhere;
+    private int challengesAnsweredElsewhere;
     private long transfersSeen;
-    private volatile boolean databaseAnswers = true;
-    private volatile @Nullable Cause obstacleInDatabase;
+    private volatile boolean isDatabaseReachable = true;
+    private volatile @Nullable Cause whyDatabaseBlocksSends;
 
     /**
      * What the operator has configured.
      *
-     * @param lease how long after the start of a successful check this process may send and cancel; the same on all
-     *     instances
-     * @param postFailoverWindow for how long after an adoption a new refund may repeat a request that the failover has
-     *     lost
-     * @param maxHeartbeatGap the longest time without a heartbeat that raises no {@link RestoreQuestion}; zero if none
-     *     does
+     * @param lease how long after the start of a successful check this process may send and cancel; the same on all instances
+     * @param postFailoverWindow for how long after an adoption a new refund is treated as possibly sent, because its caller may be
+     *     repeating a request whose record was lost
+     * @param maxHeartbeatGap the longest time without a heartbeat that raises no {@link RestoreQuestion}; zero turns that question off
      * @param diskMayLag whether the server may come back under its name on a copy of its disk that is a few seconds old
      */
     public record Settings(Duration lease, Duration postFailoverWindow, Duration maxHeartbeatGap, boolean diskMayLag) {}
@@ -86,7 +83,9 @@ public final class FailoverMonitor {
      */
     public record RestoreQuestion(Instant since, Instant until) {}
 
-    /** The database lacks, or may lack, records of bank transfers, which only operators can enter again. */
+    /**
+     * The database lacks, or may lack, records of bank transfers to customers. No provider knows them, so operators must enter them again.
+     */
     public static final class TransfersLostException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -147,9 +146,9 @@ public final class FailoverMonitor {
         NamespaceBinding.VersionedBinding entry;
         try {
             entry = bindingStore.read();
-        } catch (NamespaceBinding.UnavailableException away) {
+        } catch (NamespaceBinding.UnavailableException unavailable) {
             checkDatabase(null);
-            throw away;
+            throw unavailable;
         }
         CheckResult found = checkDatabase(entry);
         NamespaceBinding owner = entry.owner();
@@ -160,26 +159,26 @@ public final class FailoverMonitor {
         }
         NamespaceBinding ours = found.ours();
         if (found.state() == State.UNADOPTED && owner != null) {
-            challenge(entry, owner);
+            challengeOwner(entry, owner);
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
             // If Temporal has lost the record, this may be an old primary. So the lease is renewed only at the next
             // check, which gives the instances of an adopted successor time to write their record again.
-            if (write(entry, ours) && !hasLostRecord) {
+            if (replaceBinding(entry, ours) && !hasLostRecord) {
                 witnesses.renewLease(started, settings.lease());
             }
         } else {
-            // Each check copies its heartbeat, even on an idle instance, and the lease waits for that copy. Otherwise a
-            // restore to any moment after the last copy would lose confirmed cancels unnoticed. If another instance
-            // writes first, its heartbeat is as recent.
-            write(entry, ours);
+            // Each check copies its heartbeat to the binding, even on an idle instance, before it renews the lease. Otherwise a restore to
+            // any moment after the last copy would lose confirmed cancels unnoticed. Losing the race to another instance is fine, because
+            // that instance's heartbeat is as recent.
+            replaceBinding(entry, ours);
             witnesses.renewLease(started, settings.lease());
         }
         return found;
     }
 
     /** Replaces the binding. Returns false if another instance has written first, which is no failure. */
-    private boolean write(NamespaceBinding.VersionedBinding entry, NamespaceBinding next) {
+    private boolean replaceBinding(NamespaceBinding.VersionedBinding entry, NamespaceBinding next) {
         lastWriteFailed = true;
         boolean written = bindingStore.replace(entry, next);
         lastWriteFailed = false;
@@ -191,9 +190,9 @@ public final class FailoverMonitor {
 
     // Sets the challenge in the binding. While it stands, no instance of the other database renews its lease. So those
     // instances can confirm cancels for at most one more lease, and the end of that time is stored.
-    private void challenge(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
+    private void challengeOwner(NamespaceBinding.VersionedBinding entry, NamespaceBinding owner) {
         NamespaceBinding challenge = owner.challenge(transfersSeen);
-        if (!challenge.equals(owner) && write(entry, challenge) && !owner.challenged()) {
+        if (!challenge.equals(owner) && replaceBinding(entry, challenge) && !owner.challenged()) {
             transactions.writeHousekeeping(sql -> {
                 DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
                 identity.recordOldLeaseEnd(settings.lease());
@@ -202,23 +201,21 @@ public final class FailoverMonitor {
         }
     }
 
-    /**
-     * Compares the database with {@code entry}, and remembers the result. It is null if Temporal is unavailable.
-     */
+    /** Compares the database with the binding, and remembers the result. {@code entry} is null if Temporal is unavailable. */
     private CheckResult checkDatabase(NamespaceBinding.@Nullable VersionedBinding entry) {
         Heartbeat heartbeat = witnesses.nextHeartbeat();
         Comparison compared;
         try {
             // Believe the result only after the COMMIT, which fails on a primary that has lost its replication group.
             compared = transactions.run(sql -> compare(sql, entry, heartbeat));
-            databaseAnswers = true;
+            isDatabaseReachable = true;
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            databaseAnswers = false;
+            isDatabaseReachable = false;
             throw e;
         }
         CheckResult found = compared.finding();
         InstanceHeartbeats others = compared.others();
-        obstacleInDatabase = switch (found.state()) {
+        whyDatabaseBlocksSends = switch (found.state()) {
             case INTACT -> others.allHaveChecked() ? null : Cause.DATABASE_RESTARTED;
             case RESTORE_SUSPECTED -> Cause.RESTORE_QUESTION_OPEN;
             case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> Cause.DATABASE_NOT_ADOPTED;
@@ -233,9 +230,9 @@ public final class FailoverMonitor {
             witnesses.markRestartChecked(others.serverStart());
         }
         transfersSeen = found.ours().transfers();
-        answersFromElsewhere =
-                found.state() == State.UNADOPTED ? answersFromElsewhere + (compared.answeredElsewhere() ? 1 : 0) : 0;
-        return answersFromElsewhere < ANSWERS_OF_A_LIVE_OWNER
+        challengesAnsweredElsewhere =
+                found.state() == State.UNADOPTED ? challengesAnsweredElsewhere + (compared.answeredElsewhere() ? 1 : 0) : 0;
+        return challengesAnsweredElsewhere < ANSWERS_PROVING_ORIGINAL_IN_USE
                 ? found
                 : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
     }
@@ -248,15 +245,15 @@ public final class FailoverMonitor {
         Transactions.skipHeartbeat(sql);
         NamespaceBinding owner = entry == null ? null : entry.owner();
         InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
-        Loss unseen = others.possibleLossAtRestart(
+        Loss lossAtRestart = others.possibleLossAtRestart(
                 entry != null && owner == null && witnesses.hasUncheckedRestart(others.serverStart()));
         Instant gapStart = others.heartbeatGapStart(lastHeartbeats != null, entry != null && owner == null);
         // The usual check does not lock the identity row. If an instance froze while holding that lock, no other
         // instance could renew its lease.
         DatabaseIdentityRow identity =
-                unseen == null && gapStart == null ? DatabaseIdentityRow.readIfUnchanged(sql) : null;
-        boolean isUsual = identity != null && identity.findLoss(witnesses, heartbeat, owner) == null;
-        if (identity == null || !isUsual) {
+                lossAtRestart == null && gapStart == null ? DatabaseIdentityRow.readIfUnchanged(sql) : null;
+        boolean nothingHasChanged = identity != null && identity.findLoss(witnesses, heartbeat, owner) == null;
+        if (identity == null || !nothingHasChanged) {
             identity = DatabaseIdentityRow.lock(sql);
         }
         NamespaceBinding ours = identity.toBinding(heartbeat, transfersSeen);
@@ -269,9 +266,9 @@ public final class FailoverMonitor {
             return TransactionResult.commit(
                     new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
         }
-        if (!isUsual) {
+        if (!nothingHasChanged) {
             recordFindings(
-                    sql, identity, unseen == null ? identity.findLoss(witnesses, heartbeat, owner) : unseen, gapStart);
+                    sql, identity, lossAtRestart == null ? identity.findLoss(witnesses, heartbeat, owner) : lossAtRestart, gapStart);
             if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
                 identity.recordOldLeaseEnd(settings.lease());
             }
@@ -285,7 +282,7 @@ public final class FailoverMonitor {
         identity.writeHeartbeat(heartbeat, entry != null && !lastWriteFailed);
         others.markSilentInstancesGone(sql);
         var found =
-                new CheckResult(identity.state(), isUsual ? ours : identity.toBinding(heartbeat, transfersSeen), owner);
+                new CheckResult(identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, transfersSeen), owner);
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
     }
 
@@ -324,9 +321,9 @@ public final class FailoverMonitor {
                 }
             }
         } catch (NamespaceBinding.UnavailableException e) {
-            throw new CommitUnknownException(NOT_PUBLISHED, e);
+            throw new CommitUnknownException(TRANSFER_NOT_COUNTED_MESSAGE, e);
         }
-        throw new CommitUnknownException(NOT_PUBLISHED, null);
+        throw new CommitUnknownException(TRANSFER_NOT_COUNTED_MESSAGE, null);
     }
 
     /**
@@ -351,7 +348,7 @@ public final class FailoverMonitor {
         witnesses.renewLease(System.nanoTime(), Duration.ZERO);
         Heartbeat last = witnesses.nextHeartbeat();
         transactions.writeHousekeeping(sql -> {
-            // If a commit of this process is missing, it is not marked as gone: that would say that none was lost.
+            // "Gone" tells other instances that this one found all its commits, so the mark is set only if none is missing.
             DatabaseIdentityRow identity = DatabaseIdentityRow.readIfUnchanged(sql);
             if (identity != null && identity.findLoss(witnesses, last, null) == null) {
                 identity.markGone(last.instance());
@@ -366,10 +363,10 @@ public final class FailoverMonitor {
      */
     public @Nullable Cause whyCannotSend() {
         boolean holdsLease = witnesses.holdsLease();
-        if (!holdsLease && !databaseAnswers) {
+        if (!holdsLease && !isDatabaseReachable) {
             return Cause.DATABASE_UNREACHABLE;
         }
-        Cause found = obstacleInDatabase;
+        Cause found = whyDatabaseBlocksSends;
         return found != null || holdsLease ? found : Cause.TEMPORAL_UNREACHABLE;
     }
 
@@ -405,12 +402,11 @@ public final class FailoverMonitor {
     }
 
     /**
-     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that waited for that. Unlike an adoption,
-     * this puts no refund in doubt.
+     * Answers the {@link RestoreQuestion} with "no", and lifts the pauses that {@link #pauseIfUnadopted} has set. Unlike after an adoption,
+     * no refund is then treated as possibly sent.
      *
      * @param since the time that the question names, so that an answer cannot be given in advance
-     * @return false, and nothing is changed, unless a new check finds no commit missing, and the same question still
-     *     open
+     * @return false, and nothing is changed, unless a new check finds no commit missing, and the same question still open
      */
     public synchronized boolean confirmNotRestored(Instant since, AuditInfo by) {
         boolean confirmed = check().state() == State.RESTORE_SUSPECTED
@@ -420,18 +416,19 @@ public final class FailoverMonitor {
                         return TransactionResult.rollBack(false);
                     }
                     String gap = "no heartbeat from " + since + " until " + identity.row.getHeartbeatGapUntil();
-                    return resume(
+                    return auditAndResumeSends(
                             sql,
                             identity,
                             new Action(by.operator(), Kind.CONFIRM_NOT_RESTORED, null, gap, by.reason()),
                             by);
                 });
-        obstacleInDatabase = confirmed ? null : obstacleInDatabase;
+        whyDatabaseBlocksSends = confirmed ? null : whyDatabaseBlocksSends;
         return confirmed;
     }
 
     /**
-     * Makes an unadopted or questioned database the owner in a new epoch, puts its refunds in doubt, and lifts the pauses that waited for that.
+     * Makes an unadopted or questioned database the owner in a new epoch, treats its open refunds as possibly sent, and lifts the pauses
+     * that {@link #pauseIfUnadopted} has set.
      *
      * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
      * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED} or {@link State#RESTORE_SUSPECTED}
@@ -446,9 +443,9 @@ public final class FailoverMonitor {
             }
             NamespaceBinding owner = Objects.requireNonNullElse(entry.owner(), found.ours());
             long transfers = Math.max(transfersSeen, owner.transfers());
-            requireTransfers(transfers, transfersChecked);
+            requireNoTransferLost(transfers, transfersChecked);
             if (found.state() == State.UNADOPTED && entry.owner() != null && !owner.challenged()) {
-                challenge(entry, owner);
+                challengeOwner(entry, owner);
                 continue;
             }
             NamespaceBinding ours = found.ours();
@@ -457,23 +454,23 @@ public final class FailoverMonitor {
                     ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
             // Write the binding first. Then every lease on another server ends before the time that the database
             // records as the end of the loss.
-            if (write(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
-                obstacleInDatabase = null;
+            if (replaceBinding(entry, next) && transactions.run(sql -> adopt(sql, next, by))) {
+                whyDatabaseBlocksSends = null;
                 return found.state();
             }
         }
         throw new NamespaceBinding.UnavailableException("the record of the namespace's database keeps changing", null);
     }
 
-    private void requireTransfers(long known, boolean checked) {
+    private void requireNoTransferLost(long known, boolean checked) {
         DatabaseIdentityRecord row = transactions.read(sql -> sql.fetchSingle(DATABASE_IDENTITY));
         Instant lostFrom = row.getHeartbeatGapFrom() == null ? row.getLostFrom() : row.getCheckedUntil();
         long missing = known - transactions.read(DatabaseIdentityRow::countTransfers);
         if (missing > 0) {
             throw new TransfersLostException(missing, lostFrom);
         }
-        // Even an equal count needs the operator's check: Temporal may have been restored too, or a new transfer may
-        // hide a lost one.
+        // Even if the database has as many transfers as Temporal has counted, the operator must check the bank's statement: Temporal may
+        // have been restored too, or a new transfer may hide a lost one.
         if (!checked) {
             throw new TransfersLostException(null, lostFrom);
         }
@@ -485,10 +482,10 @@ public final class FailoverMonitor {
             return TransactionResult.rollBack(false);
         }
         identity.adopt(next.epoch(), settings);
-        return resume(sql, identity, new Action(by.operator(), Kind.ADOPT_DATABASE, null, null, by.reason()), by);
+        return auditAndResumeSends(sql, identity, new Action(by.operator(), Kind.ADOPT_DATABASE, null, null, by.reason()), by);
     }
 
-    private static TransactionResult<Boolean> resume(
+    private static TransactionResult<Boolean> auditAndResumeSends(
             DSLContext sql, DatabaseIdentityRow identity, Action decision, AuditInfo by) {
         identity.allowSends();
         OperatorActions.record(sql, decision);

@@ -19,13 +19,12 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeats of all instances, as one check has read them. An instance that was running when the database server
- * stopped may be the only one to know of a lost commit. So after a restart, sends wait until each has checked again, or
- * has stayed away for a lease (the time for which an instance may send after a check).
+ * The heartbeats of all instances, as one check has read them. An instance that was running when the database server stopped may be the
+ * only one to know of a lost commit. So after a restart, sends wait until each has checked again, or has stayed away for a lease (the time
+ * for which an instance may send after a check).
  *
  * @param serverStart when the database server started, in seconds since 1970
- * @param firstReached when this process first reached the server after that start, which may have been followed by a
- *     long recovery
+ * @param firstReached when this process first reached the server after that start; much later, if the server's crash recovery was long
  * @param others the last heartbeat of each other instance that is not known to have ended
  * @param lastBeat the newest heartbeat of any instance, running or not; null if there has never been one
  * @param lastChecked the newest heartbeat that was made while Temporal was available; null if there is none
@@ -71,10 +70,10 @@ record InstanceHeartbeats(
     }
 
     private Map<String, Instant> notCheckedSinceRestart() {
-        return heartbeatGapFromBefore(Instant.ofEpochSecond(serverStart));
+        return instancesSilentSince(Instant.ofEpochSecond(serverStart));
     }
 
-    private Map<String, Instant> heartbeatGapFromBefore(Instant time) {
+    private Map<String, Instant> instancesSilentSince(Instant time) {
         return others.entrySet().stream()
                 .filter(beat -> beat.getValue().isBefore(time))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -110,22 +109,23 @@ record InstanceHeartbeats(
      * The start of a gap in the heartbeats, in which the database may have been restored or replaced unnoticed; null if
      * there is no such gap.
      *
-     * @param hasBeaten whether this process has left a heartbeat before. That does not excuse a gap, because the
+     * @param hasOwnHeartbeat whether this process has left a heartbeat before. That does not excuse a gap, because the
      *     process may have been cut off while others went on.
      */
     @Nullable
-    Instant heartbeatGapStart(boolean hasBeaten, boolean temporalHasNoRecord) {
+    Instant heartbeatGapStart(boolean hasOwnHeartbeat, boolean temporalHasNoRecord) {
         if (lastBeat == null || settings.maxHeartbeatGap().isZero()) {
             return null;
         }
         Instant checked = Objects.requireNonNullElse(lastChecked, lastBeat);
-        // Temporal has lost its record, which may have named a successor to this server while it was cut off.
+        // Temporal has lost its record of which database is in use. That record may have said that another server replaced this one, so the
+        // time since the last check with Temporal is treated as a gap.
         if (temporalHasNoRecord && checked.plus(settings.maxHeartbeatGap()).isBefore(now)) {
             return checked;
         }
         // Example: Temporal fails at 10:00, and the last instance stops at 10:30. A restore to 10:15 would go
         // unnoticed, because only the instances remembered the heartbeats after 10:00.
-        boolean endedWithoutTemporal = !hasBeaten
+        boolean endedWithoutTemporal = !hasOwnHeartbeat
                 && lastBeat.isBefore(aLeaseAgo())
                 && checked.plus(settings.lease()).isBefore(lastBeat);
         // The gap is negative after the clock has stepped back.
@@ -138,7 +138,7 @@ record InstanceHeartbeats(
      * locked rows are left for a later check.
      */
     void markSilentInstancesGone(DSLContext sql) {
-        Map<String, Instant> silent = heartbeatGapFromBefore(aLeaseAgo());
+        Map<String, Instant> silent = instancesSilentSince(aLeaseAgo());
         if (!allHaveChecked()) {
             silent.keySet().removeAll(notCheckedSinceRestart().keySet());
         }

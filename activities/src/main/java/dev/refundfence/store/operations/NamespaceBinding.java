@@ -3,17 +3,18 @@ package dev.refundfence.store.operations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Temporal's record of the database that owns a namespace's refunds. It is kept outside that database, so that it
- * survives a failover or a restore, and shows what these have lost.
+ * Temporal's record of the database that owns a namespace's refunds. It is kept outside that database, so that it survives a failover or a
+ * restore, and shows whether commits were lost.
  *
- * @param tables the schema's name and the id that was generated with its tables; a copy has the same
+ * @param tables the schema's name and the id that was generated with its tables; a copy of the database has the same value
  * @param server the name of its server
  * @param epoch how often an operator has adopted it, that is accepted it after a possible loss of commits
  * @param instance the process that wrote this record
  * @param beat a value of that process's heartbeat counter, which the database has committed
- * @param transfers how many bank transfers operators have recorded. No provider could tell us of a lost one
- * @param challenged whether an unadopted database asks if the owner is still in use. An instance of the owner must
- *     answer with a new heartbeat before it sends again
+ * @param transfers how many bank transfers to customers operators have recorded. No provider knows them, so only this number shows that one
+ *     is lost
+ * @param challenged whether instances on a database that may have lost commits are asking if the database in this record is still in use.
+ *     An instance of the recorded database must answer with a new heartbeat before it sends again
  */
 public record NamespaceBinding(
         String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged) {
@@ -40,7 +41,7 @@ public record NamespaceBinding(
         }
     }
 
-    /** A copy with {@code challenged} set, and with a count of at least {@code knownTransfers}. */
+    /** A copy with {@code challenged} set, and with {@code transfers} raised to at least {@code knownTransfers}. */
     NamespaceBinding challenge(long knownTransfers) {
         return new NamespaceBinding(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true);
     }

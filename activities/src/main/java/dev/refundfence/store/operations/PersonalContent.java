@@ -49,7 +49,7 @@ import org.jooq.impl.DSL;
  */
 public final class PersonalContent {
 
-    private static final String IN_USE = "in_use";
+    private static final String IN_USE_COLUMN = "in_use";
     private static final RefundJobs REFUND = REFUND_JOBS.as("any_refund");
     private static final ReviewResolutions PROPOSAL = REVIEW_RESOLUTIONS.as("proposal");
 
@@ -59,47 +59,48 @@ public final class PersonalContent {
             // Every open refund reserves its amount.
             PAYMENTS.RESERVED_MINOR.gt(0L),
             PAYMENTS.DISPUTE_OPEN.isTrue(),
-            exists(List.of(CASES), isPayment(CASES.CALLER, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
+            exists(List.of(CASES), paymentMatches(CASES.CALLER, CASES.PAYMENT_ID), CASES.ACCEPTED.isFalse()),
             exists(
                     List.of(REFUND.forceIndex("ix_refund_jobs_payment")),
-                    isPayment(REFUND.CALLER, REFUND.PAYMENT_ID),
+                    paymentMatches(REFUND.CALLER, REFUND.PAYMENT_ID),
                     REFUND.SUMMED.eq(false),
                     REFUND.WAITS_FOR.eq(WaitingRefunds.RETURNED)),
-            // A proposal from before its refund's last claim can never be approved, and no list shows it.
+            // An operator's proposed decision that awaits a second operator. One made before the refund's latest attempt is ignored,
+            // because it can never be approved.
             exists(
                     List.of(PROPOSAL.leftJoin(REFUND).on(REFUND.ID.eq(PROPOSAL.JOB_ID))),
-                    isPayment(PROPOSAL.CALLER, PROPOSAL.PAYMENT_ID),
+                    paymentMatches(PROPOSAL.CALLER, PROPOSAL.PAYMENT_ID),
                     PROPOSAL.STATUS.eq(Resolutions.WAITING),
                     PROPOSAL.ATTEMPT.isNotDistinctFrom(REFUND.ATTEMPT)));
 
-    private static final Condition IS_REFUNDS_PAYMENT = isPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
+    private static final Condition JOIN_REFUND_TO_PAYMENT = paymentMatches(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
 
-    private static final List<ErasableTable> TABLES = List.of(
+    private static final List<ErasableTable> ERASABLE_TABLES = List.of(
             new ErasableTable(
-                    REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), IS_REFUNDS_PAYMENT))),
+                    REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), JOIN_REFUND_TO_PAYMENT))),
             new ErasableTable(
                     PROVIDER_OBSERVATIONS,
                     Orphans.IS_OPEN,
                     List.of(
                             link(
                                     List.of(REFUND_JOBS),
-                                    IS_REFUNDS_PAYMENT,
+                                    JOIN_REFUND_TO_PAYMENT,
                                     REFUND_JOBS.ID.eq(PROVIDER_OBSERVATIONS.JOB_ID)),
                             link(
                                     List.of(REFUND_JOBS, OBSERVATION_MATCHES),
-                                    IS_REFUNDS_PAYMENT,
+                                    JOIN_REFUND_TO_PAYMENT,
                                     REFUND_JOBS.ID.eq(OBSERVATION_MATCHES.JOB_ID),
                                     OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)),
                             link(
                                     List.of(OUTFLOWS),
-                                    isPayment(OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID),
+                                    paymentMatches(OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID),
                                     OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER),
                                     OUTFLOWS.PROVIDER_ACCOUNT.eq(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT),
                                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))),
             new ErasableTable(
                     REVIEW_RESOLUTIONS,
                     REVIEW_RESOLUTIONS.PROVIDER.isNotNull().and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)),
-                    List.of(link(List.of(), isPayment(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
+                    List.of(link(List.of(), paymentMatches(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
             new ErasableTable(
                     OPERATOR_ACTIONS,
                     DSL.falseCondition(),
@@ -107,11 +108,11 @@ public final class PersonalContent {
                             // A repeated erasure must not erase the reason of the first.
                             link(
                                     List.of(),
-                                    isPayment(OPERATOR_ACTIONS.CALLER, OPERATOR_ACTIONS.PAYMENT_ID),
+                                    paymentMatches(OPERATOR_ACTIONS.CALLER, OPERATOR_ACTIONS.PAYMENT_ID),
                                     OPERATOR_ACTIONS.ACTION.ne(Kind.ERASE_PAYMENT.word())),
                             link(
                                     List.of(REFUND_JOBS),
-                                    IS_REFUNDS_PAYMENT,
+                                    JOIN_REFUND_TO_PAYMENT,
                                     REFUND_JOBS.CALLER.eq(OPERATOR_ACTIONS.CALLER),
                                     REFUND_JOBS.OPERATION_KEY.eq(OPERATOR_ACTIONS.OPERATION_KEY)))),
             new ErasableTable(
@@ -124,14 +125,14 @@ public final class PersonalContent {
                     List.of(
                             link(
                                     List.of(BATCHES, BATCH_VERDICTS),
-                                    isPayment(BATCHES.CALLER, BATCH_VERDICTS.PAYMENT_ID),
+                                    paymentMatches(BATCHES.CALLER, BATCH_VERDICTS.PAYMENT_ID),
                                     BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
                                     BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
                                     BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)),
                             // A duplicate or malformed line has no payment in its verdict, so it is linked by its key.
                             link(
                                     List.of(REFUND_JOBS, BATCHES),
-                                    IS_REFUNDS_PAYMENT,
+                                    JOIN_REFUND_TO_PAYMENT,
                                     BATCHES.CALLER.eq(REFUND_JOBS.CALLER),
                                     BATCHES.ID.eq(BATCH_LINES.BATCH_ID),
                                     REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))),
@@ -139,12 +140,12 @@ public final class PersonalContent {
             new ErasableTable(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));
 
     private final Transactions transactions;
-    private final List<RollingScan> expired;
+    private final List<RollingScan> expiryScans;
 
     /** {@code retention}: how long text is kept after it was stored, by the database's clock. */
     public PersonalContent(Transactions transactions, Duration retention) {
         this.transactions = transactions;
-        this.expired = TABLES.stream().map(place -> place.olderThan(retention)).toList();
+        this.expiryScans = ERASABLE_TABLES.stream().map(erasable -> erasable.scanOlderThan(retention)).toList();
     }
 
     /** The result of {@link #erase}. */
@@ -162,9 +163,9 @@ public final class PersonalContent {
 
     /** Erases all text about the payment and writes the audit log, in one transaction. Safe to repeat. */
     public Answer erase(String caller, String paymentId, String operator, String reason) {
-        Condition isThisPayment = isPayment(DSL.val(caller), DSL.val(paymentId));
+        Condition isThisPayment = paymentMatches(DSL.val(caller), DSL.val(paymentId));
         return transactions.run(sql -> {
-            // The lock keeps new refunds and proposals out until the commit.
+            // The lock keeps anyone from adding a refund or an operator's decision to the payment until the commit.
             if (LockedPayment.lock(sql, caller, paymentId) == null) {
                 return TransactionResult.rollBack(new Answer.UnknownPayment());
             }
@@ -172,13 +173,13 @@ public final class PersonalContent {
                 return TransactionResult.rollBack(new Answer.InUse());
             }
             int rows = 0;
-            for (ErasableTable place : TABLES) {
-                for (Link link : place.links()) {
-                    List<Record> linked = place.find(sql, link, isThisPayment);
-                    if (linked.stream().anyMatch(row -> row.get(IN_USE, Boolean.class))) {
+            for (ErasableTable erasable : ERASABLE_TABLES) {
+                for (Link link : erasable.links()) {
+                    List<Record> linked = erasable.find(sql, link, isThisPayment);
+                    if (linked.stream().anyMatch(row -> row.get(IN_USE_COLUMN, Boolean.class))) {
                         return TransactionResult.rollBack(new Answer.InUse());
                     }
-                    rows += place.erase(sql, linked);
+                    rows += erasable.erase(sql, linked);
                 }
             }
             var about = new ActionTarget(caller, null, paymentId, null);
@@ -188,16 +189,16 @@ public final class PersonalContent {
     }
 
     /**
-     * One step of the expiry, which examines at most {@link RollingScan#WINDOW} rows of each table. It reads neither young rows nor erased
-     * ones, and passes over those that are in use. Returns how many rows it has erased.
+     * Erases some of the text that is past its retention period. Examines at most {@link RollingScan#WINDOW} rows of each table. It reads
+     * neither young rows nor erased ones, and passes over those that are in use. Returns how many rows it has erased.
      */
     public int expireNext() {
         int rows = 0;
-        for (int i = 0; i < TABLES.size(); i++) {
-            ErasableTable place = TABLES.get(i);
-            RollingScan scan = expired.get(i);
-            List<Record> due = transactions.read(sql -> scan.next(sql, place.isUnused(), RollingScan.WINDOW));
-            rows += due.isEmpty() ? 0 : transactions.writeHousekeeping(sql -> place.erase(sql, due));
+        for (int i = 0; i < ERASABLE_TABLES.size(); i++) {
+            ErasableTable erasable = ERASABLE_TABLES.get(i);
+            RollingScan scan = expiryScans.get(i);
+            List<Record> due = transactions.read(sql -> scan.next(sql, erasable.isUnused(), RollingScan.WINDOW));
+            rows += due.isEmpty() ? 0 : transactions.writeHousekeeping(sql -> erasable.erase(sql, due));
         }
         return rows;
     }
@@ -209,24 +210,24 @@ public final class PersonalContent {
      * A table that has the column {@code content_since}, an index on it, and a procedure {@code erase_TABLE}.
      *
      * @param isInUse selects the rows whose text is still needed, whatever their payment's state
-     * @param links the ways in which a row can belong to a payment. A row without a payment only expires
+     * @param links the ways in which a row can belong to a payment. A row without a payment is erased only by age
      */
     private record ErasableTable(Table<?> table, Condition isInUse, List<Link> links) {
 
-        private Field<Instant> since() {
+        private Field<Instant> contentSinceColumn() {
             return Objects.requireNonNull(table.field(REFUND_JOBS.CONTENT_SINCE));
         }
 
-        private List<? extends Field<?>> key() {
+        private List<? extends Field<?>> primaryKeyColumns() {
             return Objects.requireNonNull(table.getPrimaryKey()).getFields();
         }
 
-        RollingScan olderThan(Duration retention) {
-            List<SortField<?>> order = new ArrayList<>(List.of(since().asc()));
-            key().forEach(column -> order.add(column.asc()));
+        RollingScan scanOlderThan(Duration retention) {
+            List<SortField<?>> order = new ArrayList<>(List.of(contentSinceColumn().asc()));
+            primaryKeyColumns().forEach(column -> order.add(column.asc()));
             return new RollingScan(
                     table.forceIndex("ix_" + table.getName() + "_content"),
-                    since().lt(DatabaseClock.nowPlus(retention.negated())),
+                    contentSinceColumn().lt(DatabaseClock.nowPlus(retention.negated())),
                     order);
         }
 
@@ -239,21 +240,22 @@ public final class PersonalContent {
 
         /**
          * The keys of the linked rows that still have their text, and whether each is in use. One statement reads both, because a batch
-         * stores its lines without the payment's lock, and a line that is erased before its acceptance would stop its batch for good.
+         * stores its lines without the payment's lock, and a line that is erased before it has become a refund would stop its batch for
+         * good.
          */
-        List<Record> find(DSLContext sql, Link link, Condition which) {
-            return sql.select(key())
-                    .select(DSL.when(isInUse, true).otherwise(false).as(IN_USE))
+        List<Record> find(DSLContext sql, Link link, Condition filter) {
+            return sql.select(primaryKeyColumns())
+                    .select(DSL.when(isInUse, true).otherwise(false).as(IN_USE_COLUMN))
                     .hint("STRAIGHT_JOIN")
                     .from(Stream.concat(link.via().stream(), Stream.of(table)).toList())
-                    .where(link.on(), which, since().isNotNull())
+                    .where(link.on(), filter, contentSinceColumn().isNotNull())
                     .fetch();
         }
 
         int erase(DSLContext sql, List<Record> rows) {
-            String call = "CALL erase_" + table.getName() + "(" + PlainSql.parameters(key().size()) + ")";
+            String call = "CALL erase_" + table.getName() + "(" + PlainSql.parameters(primaryKeyColumns().size()) + ")";
             rows.forEach(row ->
-                    PlainSql.execute(sql, call, key().stream().map(row::get).toArray()));
+                    PlainSql.execute(sql, call, primaryKeyColumns().stream().map(row::get).toArray()));
             return rows.size();
         }
     }
@@ -262,12 +264,12 @@ public final class PersonalContent {
         return new Link(Stream.concat(Stream.of(PAYMENTS), via.stream()).toList(), DSL.and(on));
     }
 
-    private static Condition isPayment(Field<String> caller, Field<String> paymentId) {
+    private static Condition paymentMatches(Field<String> caller, Field<String> paymentId) {
         return PAYMENTS.CALLER.eq(caller).and(PAYMENTS.PAYMENT_ID.eq(paymentId));
     }
 
     // EXISTS, written as a count so that the server uses the index. For EXISTS it may first read the whole table.
-    private static Condition exists(List<Table<?>> tables, Condition... which) {
-        return DSL.field(DSL.selectCount().from(tables).where(which)).gt(DSL.inline(0));
+    private static Condition exists(List<Table<?>> tables, Condition... filter) {
+        return DSL.field(DSL.selectCount().from(tables).where(filter)).gt(DSL.inline(0));
     }
 }

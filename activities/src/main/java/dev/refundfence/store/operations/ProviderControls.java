@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores each provider's pause, lock-out, rate limit and last top-up. The pause is read before every send, so it stops
- * each send that has not begun. Operators' changes go to the audit log. Thread-safe.
+ * Stores for each provider the pause of its sends (requests to pay a refund), the time for which it refuses our calls, its rate limit, and
+ * the last top-up of the merchant's balance. The pause is read before every send, so it stops each send that has not begun. Operators'
+ * changes go to the audit log. Thread-safe.
  */
 public record ProviderControls(Transactions transactions) {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderControls.class);
@@ -34,12 +35,12 @@ public record ProviderControls(Transactions transactions) {
      * A provider's current controls.
      *
      * @param provider its configured name
-     * @param sendsPaused whether sends are paused; look-ups continue
+     * @param sendsPaused whether sends are paused; status queries continue
      * @param pauseReason free text; null unless sends are paused
      * @param requestsPerSecond the rate limit set by an operator; null if the configured one applies
      * @param changedBy who last paused or resumed sends, or else who made the first change; null if never changed
-     * @param changedAt when that was. A resume must quote it, so that it lifts only the pause that was seen; null if
-     *     never changed
+     * @param changedAt when that was. A request to resume must repeat this time, so that it lifts only the pause that the operator saw;
+     *     null if never changed
      */
     public record ProviderControl(
             String provider,
@@ -52,7 +53,7 @@ public record ProviderControls(Transactions transactions) {
             return new ProviderControl(provider, false, null, null, null, null);
         }
 
-        /** Whether a resume by someone who saw this {@code changedAt} would lift a pause that they have not seen. */
+        /** Whether sends were paused anew after an operator saw the controls with {@code seen} as their {@code changedAt}. */
         public boolean hasUnseenPause(@Nullable Instant seen) {
             return sendsPaused && !Objects.equals(seen, changedAt);
         }
@@ -92,7 +93,7 @@ public record ProviderControls(Transactions transactions) {
     /**
      * Applies the change and returns the new controls. Resuming sends that are not paused does nothing.
      *
-     * @return null, and nothing is changed, for a resume that would lift another pause than the one that was seen
+     * @return null, and nothing is changed, for a resume if sends were paused anew after the operator saw the controls
      */
     public @Nullable ProviderControl change(String provider, Change change, AuditInfo by) {
         return transactions
@@ -107,17 +108,17 @@ public record ProviderControls(Transactions transactions) {
             return null;
         }
         if (Boolean.TRUE.equals(change.sendsPaused())) {
-            record(sql, Kind.PAUSE, provider, by);
+            audit(sql, Kind.PAUSE, provider, by);
             setPaused(sql, row, true, by);
         } else if (resumes && row.getSendsPaused()) {
             // Quote the pause, because one that the application has set has no entry of its own in the audit log.
-            record(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
+            audit(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
             setPaused(sql, row, false, by);
         }
         if (change.requestsPerSecond() != null) {
             BigDecimal rate = BigDecimal.valueOf(change.requestsPerSecond());
             String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " requests a second";
-            record(sql, Kind.SET_RATE_LIMIT, detail, by);
+            audit(sql, Kind.SET_RATE_LIMIT, detail, by);
             row.setRequestsPerSecond(rate);
         }
         row.update();
@@ -125,18 +126,18 @@ public record ProviderControls(Transactions transactions) {
         return read(sql, provider);
     }
 
-    /** Records a top-up of the merchant's balance at the provider. The sweep then releases the waiting refunds. */
+    /** Records a top-up of the merchant's balance at the provider. A periodic task then releases the refunds that wait for money. */
     public void reportTopUp(String provider, AuditInfo by) {
         transactions.write(sql -> {
             ProviderControlsRecord row = lock(sql, provider, by);
-            record(sql, Kind.REPORT_TOP_UP, provider, by);
+            audit(sql, Kind.REPORT_TOP_UP, provider, by);
             row.setToppedUpAt(DatabaseClock.read(sql));
             row.setToppedUpBy(by.operator());
             return row.update();
         });
     }
 
-    private static void record(DSLContext sql, Kind kind, String detail, AuditInfo by) {
+    private static void audit(DSLContext sql, Kind kind, String detail, AuditInfo by) {
         OperatorActions.record(sql, new Action(by.operator(), kind, null, detail, by.reason()));
     }
 
@@ -167,7 +168,8 @@ public record ProviderControls(Transactions transactions) {
     public void lockOut(String provider, Duration length) {
         transactions.write(sql -> {
             Instant until = DatabaseClock.read(sql).plus(length);
-            // A new row is dated 1970, because refunds' time limits count anew from a recent changed_at.
+            // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time limits of waiting
+            // refunds.
             return PlainSql.execute(
                     sql,
                     "INSERT INTO provider_controls (provider, changed_by, changed_at, locked_until) VALUES (?, ?, '1970-01-01', ?)"

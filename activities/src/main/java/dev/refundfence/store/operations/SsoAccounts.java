@@ -17,13 +17,13 @@ import org.jooq.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the issuer of a single sign-on has last said about each account. Once any instance has seen a token without a role, no older
- * token or session has that role. Methods throw the store's exceptions. Thread-safe.
+ * What the issuer of a single sign-on has last said about each account. This revokes roles: once any instance has seen a token that lacks a
+ * role, the account's older tokens and sessions lose that role too. Methods throw the store's exceptions. Thread-safe.
  */
 public final class SsoAccounts {
 
     // The issuer does not tell us when an account is deleted, so its roles expire after this time.
-    private static final Duration REMEMBERED = Duration.ofDays(7);
+    private static final Duration ROLES_EXPIRE_AFTER = Duration.ofDays(7);
 
     private final Transactions reads;
     private final Transactions writes;
@@ -34,7 +34,7 @@ public final class SsoAccounts {
      *
      * @param subject the issuer's id of the account
      * @param person whose account it is, in lower case
-     * @param roles its roles, and the callers that it may see, such as {@code reviewer} and {@code caller:shop}
+     * @param parseRoles its roles, and the callers that it may see, such as {@code reviewer} and {@code caller:shop}
      * @param issuedAt by the issuer's clock, in whole seconds
      */
     public record Claims(String subject, String person, List<String> roles, Instant issuedAt) implements Serializable {}
@@ -47,9 +47,8 @@ public final class SsoAccounts {
     }
 
     /**
-     * Stores the claims if they are the account's newest. Returns the roles that both these claims and the newest have.
-     * Returns null if the account was recorded as another person's, because under a second name it could approve its
-     * own proposals.
+     * Stores the claims if they are the account's newest. Returns the roles that both these claims and the newest have. Returns null if the
+     * account was recorded as another person's, because under a second name one operator could both propose and approve a decision.
      */
     public @Nullable List<String> rolesStillHeld(Claims claims) {
         Condition account = SSO_ACCOUNTS.ISSUER.eq(issuer).and(SSO_ACCOUNTS.SUBJECT.eq(Sha256.hex(claims.subject())));
@@ -57,7 +56,7 @@ public final class SsoAccounts {
         if (newest == null && claims.roles().isEmpty()) {
             return List.of();
         }
-        if (newest == null || update(newest, claims)) {
+        if (newest == null || mergeNewerClaims(newest, claims)) {
             newest = writes.write(sql -> {
                 sql.execute(
                         "INSERT INTO sso_accounts (issuer, subject, person, roles, issued_at)"
@@ -67,22 +66,22 @@ public final class SsoAccounts {
                         claims.person());
                 SsoAccountsRecord row =
                         sql.selectFrom(SSO_ACCOUNTS).where(account).forUpdate().fetchSingle();
-                if (update(row, claims)) {
+                if (mergeNewerClaims(row, claims)) {
                     row.update();
                 }
                 return row;
             });
         }
-        return newest.getPerson().equals(claims.person()) ? common(newest, claims) : null;
+        return newest.getPerson().equals(claims.person()) ? rolesInBoth(newest, claims) : null;
     }
 
     /**
      * Copies newer claims into the row, and returns whether it has changed. Of two tokens from the same second, only
      * the roles that both have are kept.
      */
-    private static boolean update(SsoAccountsRecord row, Claims claims) {
+    private static boolean mergeNewerClaims(SsoAccountsRecord row, Claims claims) {
         boolean isNewer = claims.issuedAt().isAfter(row.getIssuedAt());
-        String roles = String.join(",", isNewer ? claims.roles() : common(row, claims));
+        String roles = String.join(",", isNewer ? claims.roles() : rolesInBoth(row, claims));
         boolean changes = isNewer || (claims.issuedAt().equals(row.getIssuedAt()) && !roles.equals(row.getRoles()));
         if (changes) {
             row.setRoles(roles);
@@ -91,8 +90,8 @@ public final class SsoAccounts {
         return changes;
     }
 
-    private static List<String> common(SsoAccountsRecord row, Claims claims) {
-        return roles(row.getRoles()).filter(claims.roles()::contains).toList();
+    private static List<String> rolesInBoth(SsoAccountsRecord row, Claims claims) {
+        return parseRoles(row.getRoles()).filter(claims.roles()::contains).toList();
     }
 
     /** The roles of all accounts of this person, from tokens of the last week; empty if there is none. */
@@ -101,14 +100,14 @@ public final class SsoAccounts {
                 .read(sql -> sql.select(SSO_ACCOUNTS.ROLES)
                         .from(SSO_ACCOUNTS)
                         .where(SSO_ACCOUNTS.ISSUER.eq(issuer), SSO_ACCOUNTS.PERSON.eq(person))
-                        .and(SSO_ACCOUNTS.ISSUED_AT.gt(DatabaseClock.nowPlus(REMEMBERED.negated())))
+                        .and(SSO_ACCOUNTS.ISSUED_AT.gt(DatabaseClock.nowPlus(ROLES_EXPIRE_AFTER.negated())))
                         .fetch(SSO_ACCOUNTS.ROLES))
                 .stream()
-                .flatMap(SsoAccounts::roles)
+                .flatMap(SsoAccounts::parseRoles)
                 .collect(Collectors.toSet());
     }
 
-    private static Stream<String> roles(String column) {
+    private static Stream<String> parseRoles(String column) {
         return Stream.of(column.split(",", -1)).filter(role -> !role.isEmpty());
     }
 }

@@ -44,16 +44,16 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the provider accounts whose refunds stand still, and the stuck batches. The desk's banner, the metric and the
- * alert all rest on this definition.
+ * Finds the provider accounts whose refunds stand still, and the stuck batches. The warning on the operators' pages, the metric and the
+ * alert all use this class. A <em>send</em> asks the provider to pay a refund, a <em>look-up</em> asks for its status, and a <em>claim</em>
+ * is a worker's attempt at one such call.
  *
- * <p>An account stands still if one of its refunds has waited for {@link #THRESHOLD}, and the provider has answered no
- * send in that time. For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one
- * waits. A single refund that waits behind a pause is one. The cause is determined only afterwards, so a failure that
- * nobody has foreseen is reported too.
+ * <p>An account stands still if one of its refunds has waited for {@link #THRESHOLD}, and the provider has answered no send in that time.
+ * For example, 10,000 refunds that leave at 25 a second are no standstill, however long the last one waits. A single refund that waits
+ * behind a pause is a standstill. The cause is determined only afterwards, so a failure that nobody has foreseen is reported too.
  *
- * <p>Refunds that stop for causes of their own, such as 500 payments that are not captured yet, are no standstill. A
- * provider that answers look-ups, but every send with HTTP 500, causes one.
+ * <p>Refunds that stop for causes of their own, such as 500 payments that are not captured yet, are no standstill. A provider that answers
+ * look-ups, but fails every send with HTTP 500, does cause a standstill.
  *
  * <p>A check is cheap: it samples both ends of each queue, and reads only recent claims and replies. Thread-safe.
  *
@@ -74,15 +74,15 @@ public record Standstills(
     // The front of a queue has the refunds that have waited longest, and its back has those that were just tried.
     private static final int ROWS_AT_EACH_END = 10;
 
-    private static final List<String> NO_ANSWER = List.of("unknown", "not_sent");
+    private static final List<String> UNANSWERED_OUTCOMES = List.of("unknown", "not_sent");
     // How many of a refund's newest claims are read: enough for two sends and the look-ups after each.
-    private static final int CLAIMS_READ = 12;
-    private static final Set<ReviewReason> OUTAGES =
+    private static final int CLAIMS_READ_PER_REFUND = 12;
+    private static final Set<ReviewReason> OUTAGE_REASONS =
             Set.of(ReviewReason.PROVIDER_UNREACHABLE, ReviewReason.INTERNAL_ERROR);
 
-    private static final List<String> OWN_CAUSES = Arrays.stream(StopReason.values())
+    private static final List<String> REFUND_SPECIFIC_STOP_REASONS = Arrays.stream(StopReason.values())
             .filter(stop -> stop == StopReason.TURN_TAKEN
-                    || (!OUTAGES.contains(SendRules.consequence(stop).review())
+                    || (!OUTAGE_REASONS.contains(SendRules.consequence(stop).review())
                             && SendRules.consequence(stop).review() != ReviewReason.REFUSED_FOR_NOW))
             .map(StopReason::word)
             .toList();
@@ -91,16 +91,19 @@ public record Standstills(
     public enum Cause implements Worded {
         /** This instance cannot write to the database. Ends by itself when the database is back. */
         DATABASE_UNREACHABLE,
-        /** This instance cannot check its database against Temporal's record. Ends when Temporal is back. */
+        /** This instance cannot ask Temporal whether its database is still the right one. Ends when Temporal is back. */
         TEMPORAL_UNREACHABLE,
         /**
          * The database has restarted, and other instances must first check that it lost none of their commits. Ends by
          * itself, usually within 20 seconds.
          */
         DATABASE_RESTARTED,
-        /** The heartbeats have a gap, and an approver must say whether the database was restored meanwhile. */
+        /**
+         * No instance wrote a heartbeat for a long time, and an approver must say whether the database was restored from a backup
+         * meanwhile.
+         */
         RESTORE_QUESTION_OPEN,
-        /** The database may have lost commits, and an operator must adopt it. */
+        /** The database may have lost commits, and nothing is sent until an operator accepts ("adopts") it as it is. */
         DATABASE_NOT_ADOPTED,
         /**
          * A failover may have lost webhooks about refunds or disputes, so refunds are held until two operators accept
@@ -167,7 +170,7 @@ public record Standstills(
                 QueuedRefund stuck = findStuck(sql, account, sample, now.minus(THRESHOLD));
                 if (stuck != null) {
                     standstills.add(new Standstill(
-                            account.provider(), cause(sql, account, sample, now), Jobs.key(stuck.row())));
+                            account.provider(), diagnoseCause(sql, account, sample, now), Jobs.key(stuck.row())));
                 }
             });
             standstills.addAll(heldForWebhookGaps(sql));
@@ -176,8 +179,8 @@ public record Standstills(
     }
 
     /**
-     * One standstill for each provider whose refunds are held because a failover may have lost webhooks. Held refunds
-     * are in no queue. They are reported at once, because only operators can end their wait.
+     * One standstill for each provider whose refunds are held because a failover may have lost webhooks. Such refunds are in no queue, so
+     * sampling the queues misses them. They are reported at once, because only operators can end their wait.
      */
     private static List<Standstill> heldForWebhookGaps(DSLContext sql) {
         String cause = Waits.waitsForValue(HoldReason.WEBHOOK_GAP);
@@ -198,11 +201,11 @@ public record Standstills(
             Optional<QueuedRefund> stuck = sample.stream()
                     .filter(waiting -> waiting.waitsFor(kind) && waiting.isDueSince(since))
                     .findFirst()
-                    .filter(waiting -> !hasStoppedForOwnCause(sql, account, kind, since))
+                    .filter(waiting -> !hadRefundSpecificStop(sql, account, kind, since))
                     .or(() -> sample.stream()
                             .filter(waiting -> waiting.waitsFor(kind) && waiting.isInOutageSince(since))
                             .findFirst())
-                    .filter(waiting -> !hasAnswered(sql, account, kind, since))
+                    .filter(waiting -> !hasProviderAnswered(sql, account, kind, since))
                     .or(() -> findUnanswered(sql, account, sample, kind, since));
             if (stuck.isPresent()) {
                 return stuck.get();
@@ -220,10 +223,10 @@ public record Standstills(
                 .filter(waiting -> waiting.row().getCreatedAt().isBefore(since) && waiting.isUnansweredTwice(kind))
                 .max(Comparator.comparing(begun))
                 .filter(waiting ->
-                        !hasAnswered(sql, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
+                        !hasProviderAnswered(sql, account, kind, Collections.min(List.of(begun.apply(waiting), since))));
     }
 
-    private static boolean hasStoppedForOwnCause(DSLContext sql, Account account, NextAction kind, Instant since) {
+    private static boolean hadRefundSpecificStop(DSLContext sql, Account account, NextAction kind, Instant since) {
         return sql.fetchExists(
                 REFUND_ATTEMPTS
                         .forceIndex("ix_refund_attempts_ended")
@@ -231,21 +234,21 @@ public record Standstills(
                         .on(REFUND_JOBS.ID.eq(REFUND_ATTEMPTS.JOB_ID)),
                 REFUND_ATTEMPTS.ENDED_AT.gt(since),
                 REFUND_ATTEMPTS.KIND.eq(kind.word()),
-                REFUND_ATTEMPTS.STOP_REASON.in(OWN_CAUSES),
+                REFUND_ATTEMPTS.STOP_REASON.in(REFUND_SPECIFIC_STOP_REASONS),
                 REFUND_JOBS.PROVIDER.eq(account.provider()),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.name()));
     }
 
     // Whether the provider has answered such a call since that time. Reads the observations from the newest, and stops
     // at the first that is an answer or is too old.
-    private static boolean hasAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
+    private static boolean hasProviderAnswered(DSLContext sql, Account account, NextAction kind, Instant since) {
         // Look-ups go on during a pause, so their answers do not show that sends move.
         List<String> kinds = kind == NextAction.SEND ? List.of("send") : List.of("send", "lookup");
         Condition isAnswer = DSL.and(
                 PROVIDER_OBSERVATIONS.PROVIDER.eq(account.provider()),
                 PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account.name()),
                 PROVIDER_OBSERVATIONS.KIND.in(kinds),
-                PROVIDER_OBSERVATIONS.OUTCOME.notIn(NO_ANSWER));
+                PROVIDER_OBSERVATIONS.OUTCOME.notIn(UNANSWERED_OUTCOMES));
         return sql.select(PROVIDER_OBSERVATIONS.RECEIVED_AT)
                 .from(PROVIDER_OBSERVATIONS)
                 .where(isAnswer.or(PROVIDER_OBSERVATIONS.RECEIVED_AT.le(since)))
@@ -256,7 +259,7 @@ public record Standstills(
                 .isPresent();
     }
 
-    private Cause cause(DSLContext sql, Account account, List<QueuedRefund> sample, Instant now) {
+    private Cause diagnoseCause(DSLContext sql, Account account, List<QueuedRefund> sample, Instant now) {
         Cause found = whyCannotSend.get();
         if (found != null) {
             return found;
@@ -287,14 +290,14 @@ public record Standstills(
 
     private record Account(String provider, String name) {}
 
-    /** A refund in a queue, with its last {@link #CLAIMS_READ} claims or as many as it has, the newest first. */
+    /** A refund in a queue, with its last {@link #CLAIMS_READ_PER_REFUND} claims or as many as it has, the newest first. */
     private record QueuedRefund(RefundJobsRecord row, List<RefundAttemptsRecord> claims) {
 
         boolean waitsFor(NextAction kind) {
             return row.getNextAction().equals(kind.word());
         }
 
-        // If the refund has the provider's id, a look-up has found it, and its unanswered sends no longer count.
+        // If the refund has the provider's id, a look-up has found it, so its earlier unanswered sends are no sign of a standstill.
         boolean isUnansweredTwice(NextAction kind) {
             return (kind != NextAction.SEND || row.getProviderRefundId() == null)
                     && lastTwoCalls(kind).stream()
@@ -327,7 +330,7 @@ public record Standstills(
             StopReason stop = Waits.stopReason(row.getWaitsFor());
             return stop != null
                     && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY
-                    && OUTAGES.contains(SendRules.consequence(stop).review())
+                    && OUTAGE_REASONS.contains(SendRules.consequence(stop).review())
                     && row.getWaitingSince().isBefore(time);
         }
 
@@ -361,7 +364,7 @@ public record Standstills(
                                 .JOB_ID
                                 .eq(row.getId())
                                 .and(REFUND_ATTEMPTS.ATTEMPT.between(
-                                        row.getAttempt() - CLAIMS_READ + 1, row.getAttempt())))
+                                        row.getAttempt() - CLAIMS_READ_PER_REFUND + 1, row.getAttempt())))
                         .reduce(DSL.falseCondition(), Condition::or))
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .fetchGroups(REFUND_ATTEMPTS.JOB_ID, attempt -> attempt);

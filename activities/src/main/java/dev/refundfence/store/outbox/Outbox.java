@@ -25,7 +25,7 @@ import org.jooq.impl.DSL;
 public final class Outbox {
 
     // Limits how many rows one pruning transaction locks.
-    private static final int PRUNE_PAGE = 1_000;
+    private static final int ROWS_PER_PRUNE = 1_000;
 
     private final Transactions transactions;
 
@@ -70,7 +70,7 @@ public final class Outbox {
                     .setNull(OUTBOX_EVENTS.LAST_ERROR)
                     .where(OUTBOX_EVENTS.EVENT_ID.eq(eventId))
                     .execute();
-            return makeNextDue(sql, eventId);
+            return makeLaterEventsDue(sql, eventId);
         });
     }
 
@@ -89,13 +89,13 @@ public final class Outbox {
      */
     public void markDead(DeliveryTry failed, String error) {
         transactions.writeHousekeeping(sql -> {
-            int given = sql.update(OUTBOX_EVENTS)
+            int markedRows = sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
                     .set(OUTBOX_EVENTS.LAST_ERROR, error)
                     .where(isLatestTry(failed))
                     .execute();
-            return given == 0 ? 0 : makeNextDue(sql, failed.eventId());
+            return markedRows == 0 ? 0 : makeLaterEventsDue(sql, failed.eventId());
         });
     }
 
@@ -107,15 +107,15 @@ public final class Outbox {
             page = transactions.writeHousekeeping(sql -> sql.deleteFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.nowPlus(age.negated())))
                     .orderBy(OUTBOX_EVENTS.CREATED_AT)
-                    .limit(PRUNE_PAGE)
+                    .limit(ROWS_PER_PRUNE)
                     .execute());
             all += page;
-        } while (page == PRUNE_PAGE);
+        } while (page == ROWS_PER_PRUNE);
         return all;
     }
 
-    // Makes all the refund's untried events due; take() picks the first of them.
-    private static int makeNextDue(DSLContext sql, String eventId) {
+    // Makes all the refund's untried events due; takePage() picks the first of them.
+    private static int makeLaterEventsDue(DSLContext sql, String eventId) {
         OutboxEvents finished = OUTBOX_EVENTS.as("over_now");
         OutboxEvents later = OUTBOX_EVENTS.as("behind");
         return sql.update(finished.join(later).on(later.JOB_ID.eq(finished.JOB_ID)))
@@ -149,7 +149,8 @@ public final class Outbox {
         Instant now = DatabaseClock.read(sql);
         Instant leaseEnd = now.plus(lease);
         Map<Long, Instant> blocked = blockedUntil(sql, due);
-        // A blocked event becomes due when the event before it ends, and at the latest at that event's next try.
+        // Postpone each event that is behind another of its refund until that one's next try. It becomes due sooner if the earlier event is
+        // delivered or given up.
         blocked.forEach((id, until) -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(leaseEnd) ? until : leaseEnd)
                 .where(OUTBOX_EVENTS.ID.eq(id))
@@ -163,12 +164,12 @@ public final class Outbox {
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, leaseEnd)
                 .where(OUTBOX_EVENTS.ID.in(ids(taken)))
                 .execute();
-        return Optional.of(taken.stream().map(event -> outgoing(event, now)).toList());
+        return Optional.of(taken.stream().map(event -> toOutgoingEvent(event, now)).toList());
     }
 
     /**
-     * By id, the due events that have a waiting event of their refund before them, with that event's next try. Read without locks, after
-     * the due events were locked. If an earlier event is ending right now, its transaction waits for our locks and then makes the next one due.
+     * Maps the id of each due event that is behind an undelivered event of its refund to that earlier event's next try. Needs no locks: a
+     * transaction that is finishing the earlier event waits for our locks on the due events, and then makes them due again.
      */
     private static Map<Long, Instant> blockedUntil(DSLContext sql, List<OutboxEventsRecord> due) {
         OutboxEvents earlier = OUTBOX_EVENTS.as("earlier");
@@ -176,7 +177,8 @@ public final class Outbox {
                 .from(OUTBOX_EVENTS)
                 .straightJoin(earlier.forceIndex("ix_outbox_events_job"))
                 .on(earlier.JOB_ID.eq(OUTBOX_EVENTS.JOB_ID), earlier.ID.lt(OUTBOX_EVENTS.ID))
-                // An outflow can move to another caller's payment, and must not wait for its former receiver.
+                // Events about money that left outside our refunds are ordered too. If that money is reassigned to another caller's
+                // payment, the new caller's events must not wait for the former caller's.
                 .and(earlier.CALLER.eq(OUTBOX_EVENTS.CALLER))
                 .where(OUTBOX_EVENTS.ID.in(ids(due)), earlier.NEXT_TRY_AT.isNotNull())
                 .groupBy(OUTBOX_EVENTS.ID)
@@ -187,7 +189,7 @@ public final class Outbox {
         return events.stream().map(OutboxEventsRecord::getId).toList();
     }
 
-    private static OutgoingEvent outgoing(OutboxEventsRecord event, Instant now) {
+    private static OutgoingEvent toOutgoingEvent(OutboxEventsRecord event, Instant now) {
         Instant firstTried = event.getFirstTriedAt();
         return new OutgoingEvent(
                 event.getEventId(),

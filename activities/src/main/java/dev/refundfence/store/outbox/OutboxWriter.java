@@ -25,12 +25,12 @@ public final class OutboxWriter {
      * Writes an event about a refund. {@code moved}: the amount paid, which may differ from the requested one; null if nothing was paid.
      */
     public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable Money moved) {
-        insert(sql, row.getCaller(), row.getId(), type, payload(row, moved), row.getUpdatedAt());
+        insert(sql, row.getCaller(), row.getId(), type, refundPayload(row, moved), row.getUpdatedAt());
     }
 
     /**
-     * Writes an event about money that left a payment outside our refunds. Its {@code job_id}, which orders events, is the negated outflow
-     * id.
+     * Writes an event about money that left a payment outside our refunds. Events with the same {@code job_id} are delivered in order; this
+     * one's is the negated id of {@code row}, so that it equals no refund's id.
      */
     public static void publish(DSLContext sql, String type, OutflowsRecord row, Outflow.State state, Instant now) {
         ObjectNode money = JsonNodeFactory.instance.objectNode();
@@ -43,8 +43,8 @@ public final class OutboxWriter {
         money.put("amount_minor", row.getAmountMinor());
         money.put("currency", row.getCurrency());
         money.put("source", row.getSource());
-        money.put("created_at", text(row.getCountedAt()));
-        money.put("updated_at", text(now));
+        money.put("created_at", isoTimeOrNull(row.getCountedAt()));
+        money.put("updated_at", isoTimeOrNull(now));
         insert(
                 sql,
                 row.getCaller(),
@@ -71,7 +71,7 @@ public final class OutboxWriter {
     }
 
     // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.
-    private static String payload(RefundJobsRecord row, @Nullable Money moved) {
+    private static String refundPayload(RefundJobsRecord row, @Nullable Money moved) {
         boolean isOpen = row.getClosedAt() == null;
         ObjectNode refund = JsonNodeFactory.instance.objectNode();
         refund.put("operation_key", row.getOperationKey());
@@ -93,15 +93,15 @@ public final class OutboxWriter {
         refund.put("failure_code", row.getFailureCode());
         refund.put("provider_key", row.getProviderKey());
         refund.put("provider_refund_id", row.getProviderRefundId());
-        refund.put("first_sent_at", text(row.getFirstSentAt()));
-        refund.put("next_run_at", isOpen ? text(row.getNextRunAt()) : null);
-        refund.put("created_at", text(row.getCreatedAt()));
-        refund.put("updated_at", text(row.getUpdatedAt()));
-        refund.put("closed_at", text(row.getClosedAt()));
+        refund.put("first_sent_at", isoTimeOrNull(row.getFirstSentAt()));
+        refund.put("next_run_at", isOpen ? isoTimeOrNull(row.getNextRunAt()) : null);
+        refund.put("created_at", isoTimeOrNull(row.getCreatedAt()));
+        refund.put("updated_at", isoTimeOrNull(row.getUpdatedAt()));
+        refund.put("closed_at", isoTimeOrNull(row.getClosedAt()));
         return refund.removeIf(JsonNode::isNull).toString();
     }
 
-    private static @Nullable String text(@Nullable Instant time) {
+    private static @Nullable String isoTimeOrNull(@Nullable Instant time) {
         return time == null ? null : time.toString();
     }
 }

@@ -19,7 +19,7 @@ import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Lets operators list undelivered events and retry dead ones. Thread-safe. */
+/** Lets operators list undelivered events and retry dead ones, whose delivery was given up. Thread-safe. */
 public final class UndeliveredEvents {
 
     private final Transactions transactions;
@@ -31,13 +31,14 @@ public final class UndeliveredEvents {
     /**
      * An undelivered event, as the review API lists it.
      *
-     * @param id its row
-     * @param eventId its webhook-id
+     * @param id its database id
+     * @param eventId its {@code webhook-id} header
      * @param type the event type
      * @param caller the caller of its refund or payment
-     * @param operationKey the operation key of its refund; for outside money, the reference; empty for a batch
+     * @param operationKey the operation key of its refund; for money that left a payment outside our refunds, that money's reference; empty
+     *     for a batch
      * @param happenedAt when the change was made
-     * @param tries the number of tries since it was created or last redriven
+     * @param tries the number of tries since it was created or an operator last retried it
      * @param lastError why the last try failed; null if none did
      * @param nextTryAt when it is due; null if it is dead
      * @param deadAt when it was given up; null if it is still tried
@@ -78,7 +79,7 @@ public final class UndeliveredEvents {
                     .fetch();
             Instant now = DatabaseClock.read(sql);
             for (OutboxEventsRecord event : dead) {
-                // An event about an outflow has no refund.
+                // Null for an event about a batch, or about money that left a payment outside our refunds.
                 ActionTarget refund = sql.fetchOptional(REFUND_JOBS, REFUND_JOBS.ID.eq(event.getJobId()))
                         .map(ActionTarget::refund)
                         .orElse(null);
