@@ -22,20 +22,21 @@ import java.util.stream.Stream;
  * order, so observations are ranked by what they prove and not by when they were stored:
  *
  * <ol>
- *   <li>successes of two different refunds, or a success and a failure of one that may have been executed again:
+ *   <li>successes of two different refunds, or both a success and a failure of one refund, where the provider may retry a failed refund:
  *       {@code Ambiguous}, for an operator to review
  *   <li>a success that no final failure has undone: money moved as requested
  *   <li>a mismatch: money moved, or will move, other than requested
- *   <li>an ambiguous reply to the current call; an earlier one proves nothing
+ *   <li>an ambiguous reply to the current call; ambiguous replies to earlier calls are ignored
  *   <li>a pending refund that is not known to have failed: it may still move money
  *   <li>a failure: our refund ended without moving money
  *   <li>the newest declined send: that request moves nothing
  *   <li>the outcome of the current call
  * </ol>
  *
- * <p>An observation that is no proof is a hint: it never completes or fails a refund. But a hint that money moves turns declined, not-sent
- * and not-found into {@code Unknown}, so that a look-up comes next. It does not weaken a proven failure, because a look-up would return
- * that same failure.
+ * <p>A <em>proof</em> is an observation that can decide a refund, such as the reply to our own call. Any other, such as most webhooks, is a
+ * <em>hint</em>, and never completes or fails a refund. But a hint that money moves turns declined, not-sent and not-found into
+ * {@code Unknown}, so that the provider is asked next (a look-up). It does not weaken a proven failure, because a look-up would return that
+ * same failure.
  */
 public final class EvidenceFold {
 
@@ -52,7 +53,7 @@ public final class EvidenceFold {
                 .mapToLong(EvidenceFold::attempt)
                 .max()
                 .orElse(0);
-        // This claim's own call needs no confirmation.
+        // The current call's outcome always counts as a proof.
         this.proofs = Stream.concat(
                         Stream.of(current),
                         observations.stream()
@@ -70,7 +71,7 @@ public final class EvidenceFold {
      * The one outcome to decide on; the same for every order of {@code observations}.
      *
      * @param observations all that is stored about this refund
-     * @param current the outcome of the deciding claim's own call; may also be among the observations
+     * @param current the outcome of the provider call that has just been made; may also be among the observations
      * @param failureIsFinal whether a refund that has failed can never pay under the same id, so that a failure overrides a success
      */
     public static ProviderOutcome fold(
@@ -88,62 +89,62 @@ public final class EvidenceFold {
 
     private ProviderOutcome strongest() {
         return success()
-                .or(() -> anyProof(Mismatch.class))
+                .or(() -> findProof(Mismatch.class))
                 .or(() -> Optional.of(current).filter(Ambiguous.class::isInstance))
                 .or(this::pending)
-                .or(() -> anyProof(Failed.class))
+                .or(() -> findProof(Failed.class))
                 .orElseGet(this::declinedOrCurrent);
     }
 
     private Optional<ProviderOutcome> success() {
-        SortedSet<String> succeeded = idsOf(Succeeded.class);
+        SortedSet<String> succeeded = provenRefundIds(Succeeded.class);
         boolean cameBack =
-                failureIsFinal && succeeded.size() == 1 && idsOf(Failed.class).containsAll(succeeded);
+                failureIsFinal && succeeded.size() == 1 && provenRefundIds(Failed.class).containsAll(succeeded);
         if (succeeded.isEmpty() || cameBack) {
             return Optional.empty();
         }
-        boolean contradicted = succeeded.size() > 1 || idsOf(Failed.class).contains(succeeded.first());
+        boolean contradicted = succeeded.size() > 1 || provenRefundIds(Failed.class).contains(succeeded.first());
         return Optional.of(contradicted ? new Ambiguous(List.copyOf(succeeded)) : new Succeeded(succeeded.first()));
     }
 
     private Optional<ProviderOutcome> pending() {
-        SortedSet<String> failed = idsOf(Failed.class);
-        SortedSet<String> open = idsOf(Pending.class);
+        SortedSet<String> failed = provenRefundIds(Failed.class);
+        SortedSet<String> open = provenRefundIds(Pending.class);
         open.removeAll(failed);
         if (open.size() > 1) {
             return Optional.of(new Ambiguous(List.copyOf(open)));
         }
-        // A pending status without an id refers to our key. If a refund with our key has failed, it meant that one.
-        boolean meansTheFailedOne = open.isEmpty() && !failed.isEmpty();
+        // A pending status without a refund id refers to our idempotency key. If a refund with that key has failed, the status is outdated.
+        boolean pendingIsOutdated = open.isEmpty() && !failed.isEmpty();
         return proofs.stream()
-                .filter(proof -> proof instanceof Pending && !meansTheFailedOne)
-                .filter(pending -> open.isEmpty() || isNamedIn(open, pending))
+                .filter(proof -> proof instanceof Pending && !pendingIsOutdated)
+                .filter(pending -> open.isEmpty() || hasRefundIdIn(open, pending))
                 // Prefer this call's reason, which is the newest.
                 .min(preferringCurrent());
     }
 
-    private static boolean isNamedIn(SortedSet<String> ids, ProviderOutcome outcome) {
+    private static boolean hasRefundIdIn(SortedSet<String> ids, ProviderOutcome outcome) {
         String id = outcome.namedRefundId();
         return id != null && ids.contains(id);
     }
 
     private ProviderOutcome declinedOrCurrent() {
-        // An operator may have asked for another send after a temporary decline. If that send did not leave, it is
-        // still due.
-        ProviderOutcome outcome = anyProof(Declined.class)
+        // An operator may have asked for another send after a temporary decline. If that send never reached the provider, ignore the old
+        // decline, so that the send is tried again.
+        ProviderOutcome outcome = findProof(Declined.class)
                 .filter(refusal ->
                         !(current instanceof ProviderOutcome.NotSent) || ((Declined) refusal).reviewReason() == null)
                 .orElse(current);
-        return !(outcome instanceof Unknown) && hints.stream().anyMatch(EvidenceFold::suggestsMoneyMoves)
+        return !(outcome instanceof Unknown) && hints.stream().anyMatch(EvidenceFold::suggestsPayout)
                 ? new Unknown("unconfirmed_hint_against_" + outcome.word())
                 : outcome;
     }
 
-    private static boolean suggestsMoneyMoves(ProviderOutcome hint) {
+    private static boolean suggestsPayout(ProviderOutcome hint) {
         return hint instanceof Succeeded || hint instanceof Pending || hint instanceof Mismatch;
     }
 
-    private Optional<ProviderOutcome> anyProof(Class<? extends ProviderOutcome> kind) {
+    private Optional<ProviderOutcome> findProof(Class<? extends ProviderOutcome> kind) {
         return proofs.stream().filter(kind::isInstance).min(preferringCurrent());
     }
 
@@ -153,7 +154,7 @@ public final class EvidenceFold {
                 .thenComparing(ProviderOutcome::toString);
     }
 
-    private SortedSet<String> idsOf(Class<? extends ProviderOutcome> kind) {
+    private SortedSet<String> provenRefundIds(Class<? extends ProviderOutcome> kind) {
         return proofs.stream()
                 .filter(kind::isInstance)
                 .map(ProviderOutcome::namedRefundId)

@@ -17,25 +17,25 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The append-only log of evidence. The application's database user cannot update or delete its rows, but only erase their text.
- * All methods run in the caller's transaction.
+ * The append-only log of observations: what providers have reported about refunds, in replies, webhooks and settlement files. The
+ * application's database user cannot update or delete its rows, but only erase their text. All methods run in the caller's transaction.
  */
 public final class ObservationLog {
 
-    private static final int STATUS_WORD_LENGTH = 64;
-    /** Our keys are shorter. A longer one belongs to another system and is truncated. */
-    private static final int PROVIDER_KEY_LENGTH = 64;
+    private static final int MAX_STATUS_WORD_LENGTH = 64;
+    /** Our own idempotency keys fit this column. A longer one belongs to another system and is truncated. */
+    private static final int MAX_PROVIDER_KEY_LENGTH = 64;
 
-    private static final int REFUND_ID_LENGTH = 255;
+    private static final int MAX_REFUND_ID_LENGTH = 255;
 
     private ObservationLog() {}
 
     /**
      * Which refund an observation is about, as far as is known.
      *
-     * @param jobId the row; null if none matches yet
-     * @param attempt the attempt whose call got it; null if it is not a reply
-     * @param providerKey our key at the provider; null if unknown
+     * @param jobId the id in {@code refund_jobs}; null if no refund matches yet
+     * @param attempt the number of the refund's attempt whose provider call got this reply; null if it is not a reply
+     * @param providerKey our idempotency key at the provider; null if unknown
      * @param providerRefundId the provider's id, used if the outcome has none; null if unknown
      */
     public record RefundReference(
@@ -45,8 +45,8 @@ public final class ObservationLog {
             @Nullable String providerRefundId) {}
 
     /**
-     * Stores an observation and returns its id. It counts as proof if its origin does and it belongs to a known refund. A repeat fails with
-     * a duplicate key (MySQL error 1062).
+     * Stores an observation and returns its id. It is marked as proof, which can decide a refund's outcome, if {@link Origin#isProof} and
+     * it belongs to a known refund. A repeat fails with a duplicate key (MySQL error 1062).
      *
      * @param origin its source must be a send, a look-up, an event or a settlement file
      * @param dedupKey the same for every repeat of this observation; unique per provider
@@ -74,11 +74,11 @@ public final class ObservationLog {
                 origin.isProof() && about.jobId() != null,
                 about.jobId(),
                 about.attempt(),
-                Truncate.textOrNull(about.providerKey(), PROVIDER_KEY_LENGTH),
+                Truncate.textOrNull(about.providerKey(), MAX_PROVIDER_KEY_LENGTH),
                 outcome.word(),
                 refundId(about, outcome, reply),
                 OutcomeColumns.detail(outcome),
-                Truncate.text(reply.statusWord(), STATUS_WORD_LENGTH),
+                Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH),
                 amount == null ? null : amount.minor(),
                 amount == null ? null : amount.currency(),
                 reply.bankReference(),
@@ -89,8 +89,8 @@ public final class ObservationLog {
     }
 
     /**
-     * Locks the refund and stores the reply to a successful send, in one statement. Returns false, and stores nothing, if the send's claim
-     * no longer holds the refund. A repeat fails as in {@link #append}.
+     * Locks the refund and stores the reply to a successful send, in one statement. Returns false, and stores nothing, if the sending
+     * worker's claim (its exclusive right to the refund) has ended. A repeat fails as in {@link #append}.
      */
     public static boolean appendSuccessIfStillClaimed(DSLContext sql, CallResult result, Reply reply) {
         Money amount = reply.amount();
@@ -104,7 +104,7 @@ public final class ObservationLog {
                         replyKey("send", result.fence().claimId().toString()),
                         result.outcome().word(),
                         result.outcome().namedRefundId(),
-                        Truncate.text(reply.statusWord(), STATUS_WORD_LENGTH),
+                        Truncate.text(reply.statusWord(), MAX_STATUS_WORD_LENGTH),
                         amount == null ? null : amount.minor(),
                         amount == null ? null : amount.currency(),
                         reply.bankReference(),
@@ -114,14 +114,17 @@ public final class ObservationLog {
                 == 1;
     }
 
-    /** The {@code dedup_key} of the reply to a claim's call. {@code kind}: {@code send} or {@code lookup}. */
+    /**
+     * The {@code dedup_key} of the reply to the one provider call that was made under this claim id. {@code kind}: {@code send} or
+     * {@code lookup}.
+     */
     public static String replyKey(String kind, String claimId) {
         return kind + "/" + claimId;
     }
 
     /**
-     * Selects a refund's observations, including those matched later. Uses UNION, because with OR the server scans the
-     * whole log.
+     * Selects a refund's observations, including those that were stored without a refund and matched to it later. Uses UNION, because with
+     * OR the server scans the whole log.
      */
     public static Condition isAbout(long jobId) {
         Table<?> ids = DSL.select(PROVIDER_OBSERVATIONS.ID)
@@ -138,6 +141,6 @@ public final class ObservationLog {
     private static @Nullable String refundId(RefundReference about, ProviderOutcome outcome, Reply reply) {
         String named = outcome.namedRefundId();
         String shown = about.providerRefundId() == null ? reply.providerRefundId() : about.providerRefundId();
-        return named == null ? Truncate.textOrNull(shown, REFUND_ID_LENGTH) : named;
+        return named == null ? Truncate.textOrNull(shown, MAX_REFUND_ID_LENGTH) : named;
     }
 }

@@ -4,36 +4,39 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.rules.Outflow;
 
 /**
- * Where a report about a refund or another outflow comes from, and how much it proves.
+ * Where a report about a refund, a dispute or other money that left a payment comes from, and how much it proves.
  *
  * @param provider the provider's configured name
  * @param account the merchant account
- * @param failureIsFinal as {@link ProviderContract#isFailureFinal}; true where the contract is not at hand, because a look-up follows
+ * @param failureIsFinal whether a refund that has failed can never be paid under the same id ({@link ProviderContract#isFailureFinal}).
+ *     Pass true where the provider's contract is not at hand; the provider is then asked anyway
  */
 public record Origin(String provider, String account, Outflow.Source source, Grade grade, boolean failureIsFinal) {
 
     /** How much a report proves. */
     public enum Grade {
-        /** Unconfirmed. The report can make money count as paid out, but never the reverse, and causes a look-up. */
+        /**
+         * Unconfirmed, so the provider is asked to confirm it. Meanwhile it can lower the payment's refundable amount, but never raise it.
+         */
         HINT,
         /** The report was true at some time, but a newer one may exist. */
         PROOF,
-        /** The report is true, and newer than every other proof. */
+        /** The report is true, and newer than every other confirmed report. */
         LATEST_PROOF
     }
 
-    /** The origin of the account's webhooks. They are hints, to be looked up, unless the contract accepts them as proof. */
+    /** The origin of the account's webhooks. They need confirming, unless the provider's contract says that they can be trusted. */
     public static Origin ofWebhooks(String provider, String account, ProviderContract contract) {
         Grade grade = contract.capabilities().webhookIsProof() ? Grade.PROOF : Grade.HINT;
         return new Origin(provider, account, Outflow.Source.EVENT, grade, contract.isFailureFinal());
     }
 
-    /** The origin of the provider's answer to a look-up or to a read of a payment. */
+    /** The origin of the provider's answer to our query about a refund or a payment. */
     public static Origin ofLookUp(String provider, String account, ProviderContract contract, Grade grade) {
         return new Origin(provider, account, Outflow.Source.LOOKUP, grade, contract.isFailureFinal());
     }
 
-    /** Whether its reports are authentic and, by the contract, enough as proof. */
+    /** Whether reports of this origin can decide a refund's outcome without being confirmed first. */
     public boolean isProof() {
         return grade != Grade.HINT;
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts an outcome to and from the columns {@code outcome}, {@code provider_refund_id}, {@code detail} and {@code review_reason}. The
- * reason and the Retry-After of a {@code NotSent} prove nothing, and are stored with its claim instead.
+ * reason and the Retry-After of a {@code NotSent} say nothing about the money, and are stored in {@code refund_attempts} instead.
  */
 public final class OutcomeColumns {
 
@@ -36,13 +36,13 @@ public final class OutcomeColumns {
             case Declined d -> truncate(d.code());
             case NotSent n -> truncate(n.why());
             case NotFound n -> truncate(n.how());
-            case Ambiguous a -> join(a.candidates());
+            case Ambiguous a -> joinIdsThatFit(a.candidates());
             case Mismatch m -> truncate(m.what());
             case Unknown u -> truncate(u.why());
         };
     }
 
-    /** The value of {@code review_reason}; null if the outcome needs no operator and no top-up. */
+    /** The value of {@code review_reason}; null unless the refund needs an operator, or a top-up of our balance at the provider. */
     public static @Nullable String reviewReason(ProviderOutcome outcome) {
         ReviewReason reason = switch (outcome) {
             case Declined declined -> declined.reviewReason();
@@ -88,7 +88,7 @@ public final class OutcomeColumns {
     }
 
     // Whole ids only: a truncated id could be that of another refund.
-    private static String join(List<String> candidates) {
+    private static String joinIdsThatFit(List<String> candidates) {
         List<String> fitting = new ArrayList<>();
         int length = 0;
         for (String candidate : candidates) {

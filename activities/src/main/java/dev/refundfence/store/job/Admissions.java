@@ -44,11 +44,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which due refunds and look-ups may call their provider now (docs/explanation/dispatcher.md). Such an <em>admission</em> reserves
- * permits, one for each HTTP request, from the provider's rate limit, and expires unless a worker claims the refund in time. It grants no
- * right to send, so a bug here costs time and never money.
+ * Decides which due refunds and look-ups (status queries) may call their provider now (docs/explanation/dispatcher.md). Such an
+ * <em>admission</em> reserves permits, one for each HTTP request, from the provider's rate limit, and expires unless a worker claims the
+ * refund in time. The worker still checks whether the refund may be sent, so a bug here can delay a refund, but cannot pay it wrongly.
  *
- * <p>One thread calls {@link #admitDueWork}; the other methods are thread-safe. Any number of instances may run at once.
+ * <p>One thread calls {@link #admitDueWork}, and each call is a <em>round</em>; the other methods are thread-safe. Any number of instances
+ * may run at once.
  */
 public final class Admissions {
 
@@ -56,17 +57,17 @@ public final class Admissions {
 
     // If Temporal stalls and then resumes, all admitted refunds are sent at once. To keep that burst small, admissions
     // that no worker has claimed may hold only this many seconds of the rate limit: 15 permits at 25 requests a second.
-    private static final double MAX_UNCLAIMED_SECONDS = 0.6;
-    // At least two, so that one stuck workflow does not stop a provider with a low limit.
+    private static final double MAX_UNCLAIMED_RATE_LIMIT_SECONDS = 0.6;
+    // Two unclaimed admissions are allowed whatever the rate limit is, so that one stuck workflow does not stop a provider with a low
+    // limit.
     private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
     private static final int MAX_UNCLAIMED = 64;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
-    // While nothing waits, each instance holds the permits of this many seconds, so that tryAdmitNewRefund needs no
-    // SQL.
-    private static final double RESERVE_SECONDS = 0.2;
+    // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that tryAdmitNewRefund needs no SQL.
+    private static final double LOCAL_RESERVE_SECONDS = 0.2;
 
-    private static final Field<Boolean> HAS_EARLIER_REFUNDS = DSL.field(DSL.exists(DSL.selectOne()
+    private static final Field<Boolean> PAYMENT_HAS_REFUNDED_MONEY = DSL.field(DSL.exists(DSL.selectOne()
             .from(PAYMENTS)
             .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
             .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.OUTSIDE_MINOR).gt(0L))));
@@ -90,7 +91,7 @@ public final class Admissions {
     /**
      * A refund whose workflow must be started or woken.
      *
-     * @param attempt how many claims it has had; after the first, its workflow is probably running
+     * @param attempt how often workers have claimed the refund; after the first claim, its workflow is probably running
      * @param previousAdmissionExpired whether its previous admission ran out unclaimed, so that its workflow may be stuck
      */
     public record Refund(
@@ -98,9 +99,10 @@ public final class Admissions {
             implements Work {}
 
     /**
-     * A look-up of an outflow (a refund or dispute at the provider), or a read of a payment. Report its end with {@link #lookUpFinished}.
+     * A query to the provider about one outflow (a refund or dispute) or about a whole payment. Report its end with
+     * {@link #lookUpFinished}.
      *
-     * @param outflowId null for a read of the payment
+     * @param outflowId null if the query is about the whole payment
      * @param caller null, like {@code paymentId}, for an outflow whose payment is not known
      */
     public record LookUp(
@@ -109,7 +111,8 @@ public final class Admissions {
             @Nullable String paymentId,
             Permits permits) implements Work {
         /**
-         * The payment, or the outflow if its payment is unknown. A subject has one look-up at a time, even if 300 of its outflows are due.
+         * The id of the payment, or of the outflow if its payment is unknown. Look-ups with the same subject run one at a time, so a
+         * payment with 300 due outflows has only one in flight.
          */
         String subject() {
             return caller == null ? String.valueOf(outflowId) : caller + "/" + paymentId;
@@ -145,25 +148,28 @@ public final class Admissions {
         }
     }
 
-    /** A provider's row of {@code provider_rate_limits}, with its controls. {@code perSecond} is null unless an operator has set it. */
+    /**
+     * A provider's row of {@code provider_rate_limits}, joined to {@code provider_controls}. {@code perSecond} is null unless an operator
+     * has set a limit. {@code lockedOut}: the provider refuses all calls for now, because we called too often.
+     */
     private record RateLimitRow(
             String provider,
             Instant now,
-            Instant paidUntil,
+            Instant permitsUsedUntil,
             @Nullable Double perSecond,
             boolean paused,
             boolean lockedOut) {}
 
-    /** Admissions that no claim has used yet. */
+    /** The number of admitted refunds that no worker has claimed yet, and the sum of their permits. */
     private record Unclaimed(int count, int permits) {
 
         Unclaimed plus(Permits more) {
             return new Unclaimed(count + 1, permits + more.count());
         }
 
-        boolean allowAnother(TokenBucket bucket) {
+        boolean hasRoomForAnother(TokenBucket bucket) {
             return count < ALWAYS_ALLOWED_UNCLAIMED
-                    || (count < MAX_UNCLAIMED && permits < MAX_UNCLAIMED_SECONDS * bucket.perSecond());
+                    || (count < MAX_UNCLAIMED && permits < MAX_UNCLAIMED_RATE_LIMIT_SECONDS * bucket.perSecond());
         }
     }
 
@@ -187,7 +193,7 @@ public final class Admissions {
             try {
                 admitted.addAll(round.run());
             } catch (DatabaseFailedException | CommitUnknownException e) {
-                // What the other providers have admitted must still be handed over.
+                // Do not throw: the work that was admitted for other providers is committed, and must still be returned.
                 LOG.warn("nothing was admitted for {}, the next round will retry: {}", round.name, e.getMessage());
             }
         }
@@ -224,8 +230,8 @@ public final class Admissions {
         private final String name;
         private final RateLimitRow limit;
         private final boolean sendsAllowed;
-        private final List<WorkQueue> due;
-        private final Unclaimed unclaimedBefore;
+        private final List<WorkQueue> dueQueues;
+        private final Unclaimed unclaimedAtStart;
 
         Round(DSLContext sql, RateLimitRow limit, List<WorkQueue> queues) {
             this.name = limit.provider();
@@ -235,10 +241,10 @@ public final class Admissions {
             List<WorkQueue> own = queues.stream()
                     .filter(queue -> queue.provider().equals(name))
                     .toList();
-            this.due = own.stream()
-                    .filter(queue -> isUnblocked(queue) && !queue.firstDueAt().isAfter(dueCutoff(queue)))
+            this.dueQueues = own.stream()
+                    .filter(queue -> isUnblocked(queue) && !queue.firstDueAt().isAfter(latestAdmissibleDueAt(queue)))
                     .toList();
-            this.unclaimedBefore = countUnclaimed(sql, own);
+            this.unclaimedAtStart = countUnclaimed(sql, own);
         }
 
         private boolean isUnblocked(WorkQueue queue) {
@@ -258,7 +264,7 @@ public final class Admissions {
             return queue.account().equals(provider.account.account());
         }
 
-        private Instant dueCutoff(WorkQueue queue) {
+        private Instant latestAdmissibleDueAt(WorkQueue queue) {
             return isOfConfiguredAccount(queue) ? limit.now() : limit.now().minus(Claims.MAX_WAIT_FOR_ACCOUNT);
         }
 
@@ -280,23 +286,23 @@ public final class Admissions {
             double heldPermits = balances.balanceOf(name);
             double perSecond = Objects.requireNonNullElse(
                     limit.perSecond(), provider.account.contract().httpLimits().requestsPerSecond());
-            double reserve = RESERVE_SECONDS * perSecond;
-            TokenBucket shared = TokenBucket.restore(perSecond, limit.paidUntil(), limit.now());
+            double reserve = LOCAL_RESERVE_SECONDS * perSecond;
+            TokenBucket shared = TokenBucket.restore(perSecond, limit.permitsUsedUntil(), limit.now());
             Selection selection = new Selection(shared.minus(-heldPermits));
-            boolean balanceIsInRange = due.isEmpty()
+            boolean needsNoRebalancing = dueQueues.isEmpty()
                     ? heldPermits >= 0
                             && heldPermits <= 2 * reserve
                             && (heldPermits >= reserve * 3 / 4 || !shared.hasRoom())
                     : heldPermits == 0;
-            // TokenBucket caps a debt of permits at about ten seconds. Store the capped value: a stored debt of an hour
-            // would otherwise be read as ten seconds again and again, and block the provider for the whole hour.
-            if (!balanceIsInRange || !selection.admissible().isEmpty() || shared.isAtLongestDebt()) {
+            // TokenBucket reads an overdrawn rate limit as at most about ten seconds of waiting. Store that capped value: a stored wait of
+            // an hour would otherwise be read as ten seconds again and again, and block the provider for the whole hour.
+            if (!needsNoRebalancing || !selection.queuesWithRoom().isEmpty() || shared.isAtLongestDebt()) {
                 selection = transactions.run(sql -> admit(sql, shared, heldPermits, reserve));
             }
             boolean maySkipQueue = sendsAllowed
                     && selection.waiting.isEmpty()
                     && !limit.lockedOut()
-                    && selection.unclaimed.allowAnother(shared);
+                    && selection.unclaimed.hasRoomForAnother(shared);
             provider.slotsToSkipQueue.set(maySkipQueue ? MAX_UNCLAIMED - selection.unclaimed.count() : 0);
             for (Work work : selection.admitted) {
                 if (work instanceof LookUp lookUp) {
@@ -307,8 +313,8 @@ public final class Admissions {
         }
 
         /**
-         * Moves this instance's held or owed permits into the shared bucket, admits what fits, and takes a reserve if nothing is left
-         * waiting.
+         * Moves the permits that this instance holds or owes into the bucket that all instances share, and admits the work that fits. If no
+         * work is left waiting, this instance keeps up to {@code reserve} permits for new refunds.
          */
         private TransactionResult<Selection> admit(
                 DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
@@ -323,7 +329,7 @@ public final class Admissions {
                     "UPDATE provider_rate_limits SET permits_used_until = ? WHERE provider = ? AND permits_used_until = ?",
                     selection.bucket.minus(kept).permitsUsedUntil(limit.now()),
                     name,
-                    limit.paidUntil());
+                    limit.permitsUsedUntil());
             if (updated == 0) {
                 // Another instance has drawn permits since this round began.
                 return TransactionResult.rollBack(new Selection(shared));
@@ -355,16 +361,16 @@ public final class Admissions {
         /** Takes work from the queues in turn, for as long as the limits leave room. */
         private final class Selection {
             final List<Work> admitted = new ArrayList<>();
-            final List<WorkQueue> waiting = new ArrayList<>(due);
+            final List<WorkQueue> waiting = new ArrayList<>(dueQueues);
             TokenBucket bucket;
-            Unclaimed unclaimed = unclaimedBefore;
+            Unclaimed unclaimed = unclaimedAtStart;
             int outflowLookUps = provider.subjectsInFlight.size();
 
             Selection(TokenBucket bucket) {
                 this.bucket = bucket;
             }
 
-            List<WorkQueue> admissible() {
+            List<WorkQueue> queuesWithRoom() {
                 return waiting.stream().filter(this::hasRoom).toList();
             }
 
@@ -376,12 +382,12 @@ public final class Admissions {
                 return bucket.hasRoom()
                         && (queue.isOutflowQueue()
                                 ? outflowLookUps < MAX_LOOK_UPS_IN_FLIGHT
-                                : unclaimed.allowAnother(bucket));
+                                : unclaimed.hasRoomForAnother(bucket));
             }
 
             void selectWork(DSLContext sql) {
                 Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
-                for (List<WorkQueue> queues = admissible(); !queues.isEmpty(); queues = admissible()) {
+                for (List<WorkQueue> queues = queuesWithRoom(); !queues.isEmpty(); queues = queuesWithRoom()) {
                     WorkQueue queue = provider.roundRobin.next(queues);
                     Deque<Work> page = pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readPage(sql, unread)));
                     if (!page.isEmpty()) {
@@ -402,7 +408,7 @@ public final class Admissions {
                 }
             }
 
-            /** Reads more entries than this round can admit. So if the round takes them all, the queue has no more due work. */
+            /** Reads a page that is larger than this round can admit, so that a used-up page shows that the queue has no more due work. */
             private List<Work> readPage(DSLContext sql, WorkQueue queue) {
                 double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
@@ -422,9 +428,9 @@ public final class Admissions {
                             REFUND_JOBS.PERMITS,
                             REFUND_JOBS.CREATED_AT,
                             REFUND_JOBS.UPLOADED_AT,
-                            HAS_EARLIER_REFUNDS)
+                            PAYMENT_HAS_REFUNDED_MONEY)
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
-                    .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.le(dueCutoff(queue)))
+                    .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.le(latestAdmissibleDueAt(queue)))
                     .orderBy(REFUND_JOBS.DUE_AT)
                     .limit(size)
                     .forUpdate()
@@ -438,7 +444,7 @@ public final class Admissions {
                             case LOOK_UP, POLL -> 1;
                             case RESEND, SINGLE, BULK ->
                                 SendRules.expectedRequests(
-                                        provider.account.contract(), row.get(HAS_EARLIER_REFUNDS), waited);
+                                        provider.account.contract(), row.get(PAYMENT_HAS_REFUNDED_MONEY), waited);
                             case ADMITTED -> job.getPermits();
                         };
                         return new Refund(
@@ -457,7 +463,7 @@ public final class Admissions {
         private List<Work> readDueLookUps(DSLContext sql, WorkQueue queue, int size) {
             provider.newestLookUpsFirst = !provider.newestLookUpsFirst;
             SortOrder order = provider.newestLookUpsFirst ? SortOrder.DESC : SortOrder.ASC;
-            List<String> busy = List.copyOf(provider.subjectsInFlight);
+            List<String> busySubjects = List.copyOf(provider.subjectsInFlight);
             Field<String> slash = DSL.inline("/");
             var outflows = DSL.select(OUTFLOWS.ID, OUTFLOWS.CALLER, OUTFLOWS.PAYMENT_ID, OUTFLOWS.NEXT_LOOK_UP_AT)
                     .from(OUTFLOWS.forceIndex("ix_outflows_due"))
@@ -466,7 +472,7 @@ public final class Admissions {
                     .and(DSL.field(
                                     "COALESCE({0}, {1})",
                                     String.class, DSL.concat(OUTFLOWS.CALLER, slash, OUTFLOWS.PAYMENT_ID), OUTFLOWS.ID)
-                            .notIn(busy))
+                            .notIn(busySubjects))
                     .orderBy(OUTFLOWS.NEXT_LOOK_UP_AT.sort(order))
                     .limit(size);
             var reads = DSL.select(
@@ -474,20 +480,20 @@ public final class Admissions {
                     .from(PAYMENTS.forceIndex("ix_payments_read_due"))
                     .where(PAYMENTS.PROVIDER.eq(name), PAYMENTS.PROVIDER_ACCOUNT.eq(queue.account()))
                     .and(PAYMENTS.READ_DUE_AT.le(limit.now()))
-                    .and(DSL.concat(PAYMENTS.CALLER, slash, PAYMENTS.PAYMENT_ID).notIn(busy))
+                    .and(DSL.concat(PAYMENTS.CALLER, slash, PAYMENTS.PAYMENT_ID).notIn(busySubjects))
                     .orderBy(PAYMENTS.READ_DUE_AT.sort(order))
                     .limit(size);
-            Map<String, Work> firstOfEach = new LinkedHashMap<>();
+            Map<String, Work> firstBySubject = new LinkedHashMap<>();
             for (var row :
                     sql.fetch(outflows.unionAll(reads).orderBy(DSL.inline(4).sort(order)))) {
                 var lookUp = new LookUp(row.value1(), row.value2(), row.value3(), new Permits(name, 1));
-                firstOfEach.putIfAbsent(lookUp.subject(), lookUp);
+                firstBySubject.putIfAbsent(lookUp.subject(), lookUp);
             }
-            return List.copyOf(firstOfEach.values());
+            return List.copyOf(firstBySubject.values());
         }
     }
 
-    /** Whether the refund is still admitted, and no run has claimed it since that admission. Reads the database. */
+    /** Whether the refund is still admitted, and no worker has claimed it since that admission. Reads the database. */
     public boolean isUnclaimed(Refund refund) {
         return transactions.read(sql -> sql.fetchExists(
                 REFUND_JOBS,

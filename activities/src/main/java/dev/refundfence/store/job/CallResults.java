@@ -43,7 +43,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 : store(LockedRefund.lock(sql, result.key()), result);
     }
 
-    /** Fast path: stores a successful send in one statement, if its claim still holds the refund. Returns false in every other case. */
+    /**
+     * Fast path: stores a successful send in one statement, if no other worker has taken the refund over and the send's claim has not
+     * ended. Returns false in every other case.
+     */
     private static boolean storeSuccessfulSend(DSLContext sql, CallResult result) {
         Reply reply = result.reply();
         boolean stored = result.kind() == NextAction.SEND
@@ -63,10 +66,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             LOG.error("the database has lost refund {}, whose call ended as {}", received.key(), received.outcome());
             return StoreOutcome.REFUND_LOST;
         }
-        CallResult result = withFirstRefundId(refund, received);
+        CallResult result = withFirstStoredRefundId(refund, received);
         ProviderOutcome outcome = result.outcome();
         ProviderOutcome.NotSent notSent = outcome instanceof ProviderOutcome.NotSent stopped ? stopped : null;
-        // By claim id, because after lost commits another claim may have the same attempt number.
+        // Match the row by claim id, because after a database failover another claim may have the same attempt number.
         int recorded = PlainSql.execute(
                 refund.sql,
                 "UPDATE refund_attempts SET outcome = ?, stop_reason = ?, detail = ?, retry_after_ms = ? WHERE claim_id = ? AND "
@@ -86,8 +89,8 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         if (result.reply() != null) {
             storeAndApplyReply(refund, result, result.reply(), late);
         }
-        // This send has paid nothing, so a provider's refund that was attributed to it meanwhile may be somebody
-        // else's.
+        // This send has paid nothing, so a refund at the provider that we took for its result may be somebody else's. Recompute the
+        // payment's balance.
         if ((notSent != null || outcome instanceof ProviderOutcome.Declined)
                 && (late || !refund.outflows().isEmpty())) {
             refund.payment.markForRecount();
@@ -96,15 +99,15 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /**
-     * Records a replayed refusal as the outcome of the earlier unanswered sends under the present key.
+     * When the provider replays its stored refusal for an idempotency key, marks the earlier unanswered sends with that key as declined.
      *
      * <p>For example, Stripe refuses 45.00 for a low balance, the reply is lost, and the resend gets Stripe's stored refusal. Had the first
      * send paid, the key would hold its success. If the first send is still under way, it gets the same refusal: a resend after an
-     * unanswered send begins only within {@link ProviderContract#resendWindow}, so both arrive before the key expires. That does not hold
-     * for a send that began later, or for a key that a lost send may have made older than our records show.
+     * unanswered send begins only within {@link ProviderContract#resendWindow}, so both arrive before the key expires. Later sends are not
+     * marked. Nothing is marked if a failover may have lost a send, because the key may then be older than our records show.
      */
     private static void declineEarlierSends(LockedRefund refund, long replayedAttempt) {
-        // Not the refund's own history, which must be read after this reply is stored.
+        // Not refund.history(): it caches its first result, which would then lack the reply that is being stored.
         DatabaseTrust trust = RefundHistory.read(refund.sql, refund.row).facts().trust();
         if (trust.mayHaveLostSend() || trust.lostKeys() != null) {
             return;
@@ -123,7 +126,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      * At a provider without idempotency keys, one send can be reported twice: by its late reply under the provider's id, and by a rise of
      * the payment's refunded total under an id of our own. Both get the id that was stored first, so that they count as one refund.
      */
-    private CallResult withFirstRefundId(LockedRefund refund, CallResult result) {
+    private CallResult withFirstStoredRefundId(LockedRefund refund, CallResult result) {
         ProviderContract contract = contracts.apply(refund.row.getProvider());
         if (contract == null
                 || !contract.looksUpByDifference()
@@ -131,7 +134,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
             return result;
         }
         String local = ParsedRefund.LOCAL_ID_PREFIX + refund.row.getProviderKey();
-        // Not the refund's own history, which must be read after this reply is stored.
+        // Not refund.history(): it caches its first result, which would then lack the reply that is being stored.
         String first = RefundHistory.read(refund.sql, refund.row).observations().stream()
                 .filter(earlier -> earlier.isProof() && earlier.outcome() instanceof ProviderOutcome.Succeeded)
                 .map(Observation::providerRefundId)
@@ -151,7 +154,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return result.kind() == NextAction.SEND ? Outflow.Source.SEND : Outflow.Source.LOOKUP;
     }
 
-    /** Appends the call's reply to the evidence log, as a proof unless its origin is a hint. Returns its id. */
+    /** Appends the call's reply to the log of provider reports, and returns the new row's id. */
     private static long appendReply(
             DSLContext sql, Origin origin, ObservationLog.RefundReference about, CallResult result) {
         String key = ObservationLog.replyKey(
@@ -159,17 +162,17 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         return ObservationLog.append(sql, origin, key, about, result.outcome(), Objects.requireNonNull(result.reply()));
     }
 
-    /** Stores the reply for a refund that the database has lost, as a hint about its payment. Returns the observation's id. */
+    /** Stores the reply for a refund whose row a failover has lost, as an unconfirmed report on its payment. Returns the log row's id. */
     static long storeOrphan(DSLContext sql, String account, SendRequest send, CallResult result) {
         var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
         ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());
         if (reported != null) {
-            var placed = new ReportedRefund(
+            var withPayment = new ReportedRefund(
                     reported.providerRefundId(),
                     List.of(send.providerPaymentId()),
                     reported.amount(),
                     reported.status());
-            EvidenceApplier.applyReport(sql, null, placed, origin, result.outcome());
+            EvidenceApplier.applyReport(sql, null, withPayment, origin, result.outcome());
         }
         return appendReply(
                 sql,
@@ -196,14 +199,14 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 refund.sql, new MetricEvent.EvidenceStored(origin.source().word(), true));
         if (late) {
             Transactions.reportAfterCommit(refund.sql, new MetricEvent.LateReply());
-            // Only a late reply is marked as unread. A timely one is evaluated by its own claim's write, before any
-            // other send.
+            // Only a reply that arrives after its claim has ended is flagged for the next claim to evaluate. A timely one is evaluated by
+            // FencedWrites at the end of its own claim, before any other send.
             EvidenceApplier.onNewObservation(refund, refund.history().observation(id));
         }
         PaymentHint hint = reply.hint();
         boolean succeeded = result.outcome() instanceof ProviderOutcome.Succeeded;
-        // A timely success becomes an outflow in the fenced write; until then the reservation covers its amount. With a
-        // hint it is recorded now, because the hint causes a read of the payment, which may come before that write.
+        // FencedWrites records the money of a timely success later; until then the refund's amount stays reserved. But a reply with a
+        // PaymentHint makes us fetch the payment from the provider, perhaps before that write, so its money is recorded now.
         if (late || !succeeded || hint != null) {
             EvidenceApplier.applyReport(refund, result.outcome(), reply, origin);
         }

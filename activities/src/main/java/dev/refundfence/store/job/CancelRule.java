@@ -5,8 +5,9 @@ import dev.refundfence.rules.DatabaseTrust;
 import dev.refundfence.rules.TransitionCause;
 
 /**
- * Cancels refunds that were never sent. After a failover the database may have lost a send ({@link DatabaseTrust}), so a cancel is then
- * only stored as requested. A later claim completes it once look-ups show no send, or operators do with {@code confirm_nothing_moved}.
+ * Cancels refunds that were never sent. After a failover the database may have lost the record of a send ({@link DatabaseTrust}), so a
+ * cancel is then only stored as requested. It takes effect once queries to the provider show that nothing was sent, or operators confirm
+ * that with the decision {@code confirm_nothing_moved}.
  */
 public final class CancelRule {
 

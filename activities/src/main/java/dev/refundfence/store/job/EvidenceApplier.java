@@ -37,8 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies a provider's report in the transaction that stores it. The outflow (our record of the money that moved) is updated at once. An
- * open refund does not change its outcome here: it becomes due, and the report stays unread until the next claim's write evaluates it.
+ * Applies a provider's report (an <em>observation</em>) in the transaction that stores it. The <em>outflow</em>, our record of the money
+ * that moved, is updated at once. An open refund does not change its outcome here: it becomes due, and the report stays <em>unread</em>
+ * until the next worker that claims the refund evaluates it. A <em>proof</em> is a report that can decide a refund; a <em>hint</em> must
+ * first be confirmed by a look-up, which is a query to the provider.
  */
 public final class EvidenceApplier {
 
@@ -53,15 +55,18 @@ public final class EvidenceApplier {
         }
         markUnread(refund, observation);
         if (refund.currentFence() != null) {
-            // A worker has claimed the refund, and its write will evaluate the observation.
+            // A worker has claimed the refund, and will evaluate the observation when it writes its result.
             return;
         }
         scheduleReconcile(refund, "new evidence may change the outcome");
     }
 
-    /** Makes a look-up due for an open refund that no claim holds. That ends its review, unless the next claim finds the same cause. */
+    /**
+     * Schedules a look-up for an open refund that no worker has claimed. A refund in manual review leaves it, and goes back there if the
+     * look-up ends with the same problem.
+     */
     public static void scheduleReconcile(LockedRefund refund, String why) {
-        makeReconcileDue(refund);
+        makeLookUpDue(refund);
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             refund.row.setPendingReason(why);
             Transitions.apply(refund, TransitionCause.REOPENED, Transitions.SYSTEM_ACTOR, "reconcile: " + why);
@@ -90,7 +95,7 @@ public final class EvidenceApplier {
         outflow.applyReport(reported, origin, refund == null ? null : refund.row);
         saveOutflow(sql, refund, outflow, outcome instanceof Failed failed ? failed.code() : "failed");
         if (refund != null && origin.source().isRefutable() && reported.status() == ReportedRefund.Status.FAILED) {
-            hintThatBookedRefundFailed(refund, reported.providerRefundId(), origin);
+            reportOriginalOutflowAsFailed(refund, reported.providerRefundId(), origin);
         }
         if (origin.grade() == Origin.Grade.PROOF && origin.source() == Outflow.Source.EVENT) {
             if (refusedAndPaid) {
@@ -105,7 +110,7 @@ public final class EvidenceApplier {
 
     /**
      * Whether one report shows a provider's refund as paid, and another as refused for a cause such as a low balance. A refusal means that
-     * the money never left, so unlike a return it contradicts the success whatever their dates are.
+     * the money never left, so it contradicts the success whichever came first, unlike money that came back later.
      */
     private static boolean isRefusedAndPaid(
             LockedRefund refund, LockedOutflow before, ReportedRefund reported, ProviderOutcome outcome) {
@@ -124,7 +129,7 @@ public final class EvidenceApplier {
         return outcome instanceof Failed failed && failed.reviewReason() != null;
     }
 
-    /** Whether a webhook reports a success that the provider dates after the failure which we have booked as final. */
+    /** Whether a webhook reports a success that the provider dates after the failure which we have recorded as final. */
     private static boolean isPaidAfterItsFailure(OutflowsRecord row, ReportedRefund reported) {
         return reported.status() == ReportedRefund.Status.SUCCEEDED
                 && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.FAILED
@@ -133,9 +138,10 @@ public final class EvidenceApplier {
     }
 
     /**
-     * A settlement file may list returned money under a new id with our key. That is a hint that the refund's booked outflow has failed.
+     * A settlement file may list money that came back under a new refund id, but with our idempotency key. Reports the outflow that had
+     * completed the refund as failed too, for a look-up to confirm.
      */
-    private static void hintThatBookedRefundFailed(LockedRefund refund, String returnId, Origin origin) {
+    private static void reportOriginalOutflowAsFailed(LockedRefund refund, String returnId, Origin origin) {
         String booked = refund.row.getProviderRefundId();
         if (refund.state() == RefundState.SUCCEEDED
                 && booked != null
@@ -156,17 +162,17 @@ public final class EvidenceApplier {
         } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
             List<String> payment = List.of(refund.payment.row.getProviderPaymentId());
             for (String candidate : candidates) {
-                var maybe = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
-                applyReport(refund.sql, null, maybe, origin.with(Origin.Grade.HINT), outcome);
+                var possibleRefund = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
+                applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
         } else if (id != null && (outcome instanceof ProviderOutcome.Mismatch || outcome instanceof Unknown)) {
-            // Neither outcome says what became of the money, so a look-up must.
+            // Neither Mismatch nor Unknown says whether the money moved, so record the refund as unconfirmed, which causes a look-up.
             var unclear = new ReportedRefund(
                     id,
                     List.of(),
                     reply.amount(),
                     outcome instanceof Unknown ? ReportedRefund.Status.UNKNOWN : ReportedRefund.Status.PENDING);
-            // Marked as "failure is final", so that this unclear reply cannot make a proven failed refund count again.
+            // failureIsFinal is true, so that this unclear reply cannot make a refund that is proven failed lower the balance again.
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             applyReport(refund.sql, refund, unclear, hint, outcome);
         }
@@ -183,12 +189,12 @@ public final class EvidenceApplier {
     public static boolean saveOutflow(
             DSLContext sql, @Nullable LockedRefund locked, LockedOutflow outflow, String code) {
         boolean changed = outflow.save();
-        Long pays = outflow.outflow().paysRefundId();
-        if (pays != null && outflow.isNewlyReversed()) {
+        Long paidRefundId = outflow.outflow().paysRefundId();
+        if (paidRefundId != null && outflow.isNewlyReversed()) {
             returnIfUnpaid(
-                    locked != null && pays.equals(locked.row.getId()) ? locked : LockedRefund.lock(sql, pays), code);
+                    locked != null && paidRefundId.equals(locked.row.getId()) ? locked : LockedRefund.lock(sql, paidRefundId), code);
         }
-        // A held refund must wake up to fail once its payment has lost a dispute.
+        // Refunds that wait for this dispute to end are re-evaluated, so that they fail if it is lost.
         LockedPayment disputed = changed && outflow.outflow().kind() == Outflow.Kind.DISPUTE ? outflow.payment() : null;
         if (disputed != null) {
             Holds.update(disputed);
@@ -201,7 +207,7 @@ public final class EvidenceApplier {
         if (refund.state() == RefundState.SUCCEEDED
                 && refund.outflows().stream().noneMatch(Outflow::isConfirmed)) {
             row.setFailureCode(FencedWrites.failureCode(code));
-            releaseUnprovenId(refund);
+            replaceUnconfirmedProviderRefundId(refund);
             Transitions.apply(refund, TransitionCause.RETURNED, Transitions.SYSTEM_ACTOR, code);
             // The runbook finds this line by its first word.
             Transactions.afterCommit(
@@ -212,9 +218,10 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Replaces a provider refund id that only operators have entered. It may be another refund's, whose webhooks must not match this one.
+     * Replaces the refund's provider refund id by a local one, if operators entered it and the provider never confirmed it. The id may
+     * belong to another refund, whose webhooks must not match this one.
      */
-    private static void releaseUnprovenId(LockedRefund refund) {
+    private static void replaceUnconfirmedProviderRefundId(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (refund.outflows().stream()
                 .anyMatch(own -> own.reference().equals(row.getProviderRefundId())
@@ -233,7 +240,7 @@ public final class EvidenceApplier {
         }
     }
 
-    /** Whether unread evidence proves how an open refund ended, so that its claim needs no call. */
+    /** Whether unread evidence proves how an open refund ended, so that a worker can close it without calling the provider. */
     public static boolean hasUnreadProof(LockedRefund refund) {
         return refund.history().unread().keySet().stream()
                 .filter(Observation::isProof)
@@ -242,8 +249,9 @@ public final class EvidenceApplier {
     }
 
     /**
-     * Whether an entry of the provider's refund list that was stored before must be applied again. Without an open hint, it must if the
-     * provider has proven nothing, or a different final status. With one, it must if operators set another amount. Reads without a lock.
+     * Whether a refund that the provider lists again must be applied again, because our outflow differs from it. That is so if the outflow
+     * has no proven status, or another final one. While the outflow has an unconfirmed hint, it is so only if operators have set a
+     * different amount. Reads without a lock.
      */
     public static boolean mustApplyAgain(DSLContext sql, Origin origin, ReportedRefund reported) {
         OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), reported.providerRefundId());
@@ -260,7 +268,7 @@ public final class EvidenceApplier {
         return proven == null || (proven != ReportedRefund.Status.PENDING && reported.status() != proven);
     }
 
-    private static void makeReconcileDue(LockedRefund refund) {
+    private static void makeLookUpDue(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         Instant due = hasUnreadProof(refund)
                 ? refund.now()
@@ -269,7 +277,7 @@ public final class EvidenceApplier {
             row.setNextRunAt(due);
         }
         row.setNextAction(NextAction.RECONCILE.word());
-        // A hold stops only sends. The claim after the look-up sets it again.
+        // A hold, such as a missing approval, blocks only sends, so lift it for the look-up. The claim after the look-up sets it again.
         if (Waits.hold(row) != null) {
             Waits.waitForProviderOnly(row);
         }
@@ -278,7 +286,7 @@ public final class EvidenceApplier {
     /** Whether the observation can affect the outcome of an open refund. */
     private static boolean canAffectOutcome(LockedRefund refund, Observation observation) {
         ProviderOutcome outcome = observation.outcome();
-        // Another claim would only end in the same review.
+        // The refund is already in manual review for a wrong amount, so a further mismatch would only send it there again.
         if (outcome instanceof ProviderOutcome.Mismatch
                 && ReviewReason.AMOUNT_MISMATCH.word().equals(refund.row.getReviewReason())) {
             return false;

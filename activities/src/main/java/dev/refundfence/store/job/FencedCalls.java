@@ -35,11 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Allows one call per claim, however many copies of the activity run, and stores the call result.
+ * Allows one provider call per claim (one worker's exclusive right to act on a refund), however many copies of the Temporal activity run,
+ * and stores the call's result. The {@link Fence} identifies the claim.
  *
- * <p>The result is committed before {@link FencedWrites} acts on it. If the worker dies after that commit, the next
- * write finds the stored reply and decides from it. If it dies between the reply and that commit, the claim shows a
- * begun call without a result: the outcome is unknown, and a look-up comes next.
+ * <p>The result is committed before {@link FencedWrites} acts on it. If the worker dies after that commit, the next write finds the stored
+ * reply and decides from it. If it dies between the reply and that commit, the claim shows a begun call without a result: the outcome is
+ * unknown, and the next call is a look-up, which asks the provider what became of the send.
  *
  * <p>Thread-safe.
  */
@@ -48,36 +49,36 @@ public final class FencedCalls {
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
-    private final Function<String, @Nullable String> accounts;
-    private final Duration beginWithin;
+    private final Function<String, @Nullable String> accountByProvider;
+    private final Duration maxClaimToCallDelay;
 
     /**
-     * {@code contracts} and {@code accounts} take a provider's name and return null if this process is not configured
+     * {@code contracts} and {@code accountByProvider} take a provider's name and return null if this process is not configured
      * for it.
      *
-     * @param beginWithin how long after its claim a call may begin
+     * @param maxClaimToCallDelay how long after its claim a call may begin
      */
     public FencedCalls(
             Transactions transactions,
             Function<String, @Nullable ProviderContract> contracts,
-            Function<String, @Nullable String> accounts,
-            Duration beginWithin) {
+            Function<String, @Nullable String> accountByProvider,
+            Duration maxClaimToCallDelay) {
         this.transactions = transactions;
         this.contracts = contracts;
-        this.accounts = accounts;
-        this.beginWithin = beginWithin;
+        this.accountByProvider = accountByProvider;
+        this.maxClaimToCallDelay = maxClaimToCallDelay;
     }
 
     /**
      * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
-     * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for the write that follows.
+     * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for {@link FencedWrites} to act on.
      *
-     * <p>After {@code ReadFirst} nothing is stored. Read the payment at the provider, and call this again with the answer.
+     * <p>If the answer is {@code ReadFirst}, nothing was stored: fetch the payment from the provider, and call this again with the answer.
      *
-     * @param read {@link PaymentRead#NOT_READ} at first
-     * @param readVersion as in the {@code ReadFirst} that asked for {@code read}
+     * @param read what the provider has shown of the payment; {@link PaymentRead#NOT_READ} in the first call
+     * @param readVersion the version from the {@code ReadFirst} answer; {@code read} is ignored if the payment's version has changed since
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
-     * @throws IllegalStateException if the claim was granted for the other kind of call
+     * @throws IllegalStateException if the claim was granted for a send and {@code kind} is a look-up, or the reverse
      */
     public BeginAnswer begin(
             Fence fence,
@@ -98,7 +99,7 @@ public final class FencedCalls {
             if (claim.calledAt() != null) {
                 return TransactionResult.rollBack(new BeginAnswer.AlreadyBegun());
             }
-            SendFacts facts = SendFactsReader.read(refund, contract(refund.row), beginWithin, read, readVersion);
+            SendFacts facts = SendFactsReader.read(refund, contract(refund.row), maxClaimToCallDelay, read, readVersion);
             Refused refusal = SendRules.findStop(facts);
             if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
                 return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
@@ -129,7 +130,7 @@ public final class FencedCalls {
 
     /** Null unless this process is configured for the refund's provider and account. */
     private @Nullable ProviderContract contract(RefundJobsRecord row) {
-        return row.getProviderAccount().equals(accounts.apply(row.getProvider()))
+        return row.getProviderAccount().equals(accountByProvider.apply(row.getProvider()))
                 ? contracts.apply(row.getProvider())
                 : null;
     }
@@ -154,7 +155,7 @@ public final class FencedCalls {
                         Objects.requireNonNull(contracts.apply(refund.row.getProvider())))));
     }
 
-    /** The query for a look-up at a provider without idempotency keys, which reads the payment; null if the claim was superseded. */
+    /** What to ask a provider without idempotency keys, where a look-up fetches the whole payment; null if the claim has ended. */
     public @Nullable PaymentQuery paymentToRead(Fence fence) {
         return transactions
                 .read(sql -> Optional.ofNullable(LockedRefund.lock(sql, fence))
@@ -162,7 +163,7 @@ public final class FencedCalls {
                 .orElse(null);
     }
 
-    /** The first send stores its request, and later sends repeat it byte for byte. */
+    /** Stores the first send's request, which later sends repeat byte for byte. Returns why the send is refused, or null. */
     private @Nullable Refused prepareSend(
             LockedRefund refund, PaymentRead read, Function<SendRequest, @Nullable String> request) {
         String text;
@@ -203,15 +204,15 @@ public final class FencedCalls {
     }
 
     /**
-     * Stores a call result, however late: evidence is never fenced. Only for the execution that got {@code Begun}.
+     * Stores a call's result even if its claim has ended, because it may show that money moved. Call it only after {@code Begun}.
      * Idempotent, also after a {@link CommitUnknownException}.
      */
     public StoreOutcome store(CallResult result) {
         try {
             return transactions.write(sql -> {
                 StoreOutcome stored = new CallResults(contracts).store(sql, result);
-                // No heartbeat is needed: nobody learns of this result before the claim's write, whose loss would be
-                // noticed.
+                // This commit need not be tracked for loss in a failover: nobody learns of the result before FencedWrites commits, and the
+                // loss of that later commit is detected.
                 if (stored == StoreOutcome.IN_TIME) {
                     Transactions.skipHeartbeat(sql);
                 }
@@ -229,7 +230,7 @@ public final class FencedCalls {
         if (result.reply() == null) {
             return;
         }
-        String account = Objects.requireNonNull(accounts.apply(send.provider()));
+        String account = Objects.requireNonNull(accountByProvider.apply(send.provider()));
         try {
             transactions.write(sql -> CallResults.storeOrphan(sql, account, send, result));
         } catch (DuplicateKeyException duplicate) {

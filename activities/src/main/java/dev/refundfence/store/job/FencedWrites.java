@@ -43,13 +43,14 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one write that ends a claim: locks the refund under the fence, evaluates all stored evidence, and applies the
- * decision. The fence is its only input, so it does not matter which worker runs it. Idempotent, also after a
- * {@link CommitUnknownException}. Thread-safe.
+ * The one write that ends a claim (one worker's exclusive right to act on a refund): locks the refund if the claim's {@link Fence} is still
+ * current, evaluates all stored provider reports, and applies the decision. The fence is its only input, so any worker can run it. A
+ * <em>look-up</em> asks the provider what became of a send; an <em>outflow</em> is our record of money that left a payment. Idempotent,
+ * also after a {@link CommitUnknownException}. Thread-safe.
  */
 public final class FencedWrites {
-    private static final int PENDING_REASON_LENGTH = 255;
-    private static final int FAILURE_CODE_LENGTH = 128;
+    private static final int MAX_PENDING_REASON_LENGTH = 255;
+    private static final int MAX_FAILURE_CODE_LENGTH = 128;
 
     private final Transactions transactions;
     private final String worker;
@@ -66,7 +67,7 @@ public final class FencedWrites {
         this.contracts = contracts;
     }
 
-    /** Decides, writes and ends the claim. */
+    /** Decides what happens next to the refund, writes that, and ends the claim. */
     public WriteAnswer write(Fence fence) {
         return write(fence, FencedWrites::decide);
     }
@@ -97,10 +98,10 @@ public final class FencedWrites {
     private TransactionResult<WriteAnswer> write(DSLContext sql, Fence fence, Policy policy) {
         LockedRefund refund = LockedRefund.lock(sql, fence);
         if (refund == null) {
-            return TransactionResult.rollBack(alreadyEnded(sql, fence));
+            return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
         }
         ProviderContract contract = contract(refund);
-        refund.row.setNotBefore(notBefore(refund, contract));
+        refund.row.setNotBefore(earliestLookUpAt(refund, contract));
         Decision decision = policy.decide(refund, contract);
         if (RefundPolicy.endsDoubt(refund.facts(), contract)) {
             refund.history().lostCommits().clearDoubt(refund.row);
@@ -157,9 +158,9 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.lastOutcome();
-        // For example, a worker stalled before its send, and the look-up gets no answer or finds a dashboard refund of
-        // the same amount. The fence keeps that worker from sending, so our own records are the answer, unless a report
-        // names a refund under this key. Begin-call then judges the dashboard's refund like any other.
+        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from sending later. So
+        // an unclear look-up counts as "not found", unless a report names a refund under our idempotency key. If the look-up saw a refund
+        // of the same amount from the provider's dashboard, the checks before the next send deal with it.
         if ((current instanceof Unknown || current instanceof Ambiguous)
                 && history.facts().isLookUpOfUnsentRefund()
                 && observations.stream()
@@ -169,11 +170,8 @@ public final class FencedWrites {
         return EvidenceFold.fold(observations, current, contract.isFailureFinal());
     }
 
-    /**
-     * The earliest time for a look-up that new evidence causes: at most one per polling interval, and none before the provider's
-     * Retry-After.
-     */
-    private static Instant notBefore(LockedRefund refund, ProviderContract contract) {
+    /** The earliest time at which a new provider report may cause a look-up: once per polling interval, and not before Retry-After. */
+    private static Instant earliestLookUpAt(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         RefundHistory.Claim claim = history.claims().getLast();
         boolean causedByEvidence =
@@ -183,8 +181,8 @@ public final class FencedWrites {
     }
 
     /**
-     * The earliest time for the next call: after {@code wait} and the provider's Retry-After. If a proof made this
-     * claim run early, the wait that it skipped still applies.
+     * The earliest time for the next call: after {@code wait} and the provider's Retry-After. If a report of the outcome let this claim
+     * start before the refund's {@code not_before}, that time still applies too.
      */
     private static Instant earliestNextCall(LockedRefund refund, Duration wait) {
         Duration skipped = EvidenceApplier.hasUnreadProof(refund)
@@ -196,7 +194,7 @@ public final class FencedWrites {
 
     private String apply(LockedRefund refund, Decision decision, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
-        applyUnbookedReplies(refund, decision, contract);
+        recordOtherOutflows(refund, decision, contract);
 
         switch (decision) {
             case Decision.Complete(String providerRefundId) -> complete(refund, providerRefundId, contract);
@@ -226,8 +224,8 @@ public final class FencedWrites {
     }
 
     /**
-     * Sets what a rescheduled refund waits for. A wait for a top-up of our balance is dated at the send, so that a top-up between the send
-     * and its reply also releases the refund.
+     * Sets what a rescheduled refund waits for. A wait for a top-up of our balance at the provider counts from the send, so that a top-up
+     * between the send and its reply also releases the refund.
      */
     private static void updateWait(LockedRefund refund) {
         if (!(refund.history().lastOutcome() instanceof ProviderOutcome.Pending pending)) {
@@ -247,12 +245,12 @@ public final class FencedWrites {
         if (contract.looksUpByDifference() && !refund.history().hasAnsweredSend()) {
             origin = refund.payment.origin(Outflow.Source.INFERRED, origin.grade(), true);
         }
-        // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
-        // only a later read shows a refund that was not visible yet, or was cancelled.
-        boolean watched = contract.looksUpByDifference();
+        // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success: only a later query
+        // shows a refund that the provider did not list yet, or has cancelled.
+        boolean needsPolling = contract.looksUpByDifference();
         boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
         if (!mayBeReplayed
-                && !watched
+                && !needsPolling
                 && refund.outflows().isEmpty()
                 && LockedOutflow.tryInsertBooked(refund.payment, row, origin.source(), refund.now())) {
             Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
@@ -260,16 +258,16 @@ public final class FencedWrites {
         }
         LockedOutflow outflow = LockedOutflow.lockOrAdd(refund.sql, origin, Outflow.Kind.REFUND, providerRefundId);
         var paid = new ReportedRefund(providerRefundId, List.of(), Jobs.amount(row), ReportedRefund.Status.SUCCEEDED);
-        // The refund may have become pending again while the success was on its way, so one more look-up follows.
-        boolean mayBeOld = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
+        // The provider has also reported this refund as pending, and that report may be newer than the success, so a look-up follows.
+        boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
         if (!outflow.applyReport(
-                paid, mayBeOld ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin, row)) {
+                paid, successMayBeOutdated ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin, row)) {
             throw new OutflowOfAnotherRefundException();
         }
         if (mayBeReplayed) {
             outflow.requestLookUp(origin);
         }
-        if (watched) {
+        if (needsPolling) {
             outflow.startPolling();
         }
         outflow.bookAs(row, refund.now());
@@ -277,22 +275,22 @@ public final class FencedWrites {
 
         Transitions.apply(refund, TransitionCause.COMPLETED, worker, providerRefundId);
 
-        // The provider may have proven this refund's failure before its success reached us. It is then returned at
-        // once.
+        // The provider may have proven this refund's failure before its success reached us. The refund then goes straight on to the state
+        // RETURNED.
         EvidenceApplier.returnIfUnpaid(refund, "failed");
     }
 
     /**
-     * Records an outflow for each successful reply that this decision does not complete the refund with, and for a failure that ends the
-     * refund. {@link CallResults} leaves timely successes to this write.
+     * Records the outflows that {@link #complete} does not: each other success that the provider has replied with, and a failure that ends
+     * the refund. {@link CallResults} records no outflow for a success that arrives during its claim.
      */
-    private static void applyUnbookedReplies(LockedRefund refund, Decision decision, ProviderContract contract) {
+    private static void recordOtherOutflows(LockedRefund refund, Decision decision, ProviderContract contract) {
         for (Observation reply : refund.history().observations()) {
             if (reply.attempt() != null
                     && reply.outcome() instanceof ProviderOutcome.Succeeded(String id)
                     && !decision.equals(new Decision.Complete(id))) {
-                // A success from an earlier claim is not new. Failures count as final for it, so that it cannot
-                // question a proven failure with every write.
+                // A success from an earlier claim was applied before. Pass failureIsFinal for it, or every write would cast doubt again on
+                // a failure that the provider has proven since.
                 boolean earlier = reply.attempt() < refund.row.getAttempt();
                 applyToOutflow(
                         refund,
@@ -300,8 +298,7 @@ public final class FencedWrites {
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
-        // The policy fails a refund only when no send can still be executed, so this failure is the provider's last
-        // word.
+        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this failure.
         if (decision instanceof Decision.Fail
                 && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
             applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));
@@ -323,18 +320,18 @@ public final class FencedWrites {
      */
     static String failureCode(String code) {
         return Truncate.text(
-                code.equals(TransitionCause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, FAILURE_CODE_LENGTH);
+                code.equals(TransitionCause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code, MAX_FAILURE_CODE_LENGTH);
     }
 
     private static void setPendingReason(RefundJobsRecord row, Decision.Explanation why) {
-        row.setPendingReason(Truncate.text(why.text(), PENDING_REASON_LENGTH));
+        row.setPendingReason(Truncate.text(why.text(), MAX_PENDING_REASON_LENGTH));
         if (why.providerRefundId() != null) {
             row.setProviderRefundId(why.providerRefundId());
         }
     }
 
-    /** The claim's record shows whether it has already written or was superseded. */
-    private static WriteAnswer alreadyEnded(DSLContext sql, Fence fence) {
+    /** The answer for a claim that has ended: either its write was applied before, or another worker has taken the refund over. */
+    private static WriteAnswer answerForEndedClaim(DSLContext sql, Fence fence) {
         String endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()))

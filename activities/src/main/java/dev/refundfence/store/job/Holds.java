@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets and lifts holds ({@link SendRules#findHold}). A held refund is {@code ready} without a due time, and waits for something like an
- * approval or the end of a dispute. A hold only saves useless claims: the check before each send would refuse the refund anyway.
+ * approval or the end of a dispute. A hold only spares workers useless attempts: the check before each send would refuse the refund anyway.
  * Thread-safe.
  */
 public final class Holds {
 
     private final Transactions transactions;
-    private final WaitingRefunds.Scan heldRefunds =
+    private final WaitingRefunds.Scan heldRefundScan =
             new WaitingRefunds.Scan(group -> group.waitsFor().startsWith(WaitingRefunds.HELD_PREFIX));
 
     public Holds(Transactions transactions) {
@@ -82,7 +82,7 @@ public final class Holds {
         row.setWakeAt(row.getCreatedAt());
     }
 
-    /** Stores the proposal to send this refund, for an approver to accept or reject, unless the same proposal is already waiting. */
+    /** Stores a request to approve the send of this refund, for an operator to accept or reject, unless the same one is already waiting. */
     public static void proposeSend(LockedPayment payment, RefundJobsRecord refund) {
         String providerPaymentId = payment.row.getProviderPaymentId();
         String digest = approvalDigest(refund, providerPaymentId);
@@ -149,13 +149,13 @@ public final class Holds {
         if (SendRules.isHeldForWebhookGap(refund.facts())) {
             return HoldReason.WEBHOOK_GAP;
         }
-        // A refund with a requested cancel is not held, because only a claim can complete the cancel.
+        // A refund with a requested cancel is not held, because a worker must pick it up to complete the cancel.
         if (refund.history().isCancelRequested()) {
             return null;
         }
         boolean lacksApproval = lacksApproval(refund);
         boolean disputed = Disputes.isDisputed(refund.payment.row);
-        // This runs for every claim, so the payment's books are read only if a hold is possible.
+        // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is possible.
         return lacksApproval || disputed || refund.history().hasOtherRefunds()
                 ? SendRules.findHold(refund.books(), row.getId(), refund.facts(), lacksApproval, disputed)
                 : null;
@@ -163,7 +163,7 @@ public final class Holds {
 
     /**
      * Sets or lifts the holds of the payment's ready refunds. Call it in the transaction that changes the payment's disputes, or that ends
-     * the one send which a provider without keys allows per payment.
+     * a send at a provider without idempotency keys, where a payment's refunds are sent one at a time.
      */
     public static void update(LockedPayment payment) {
         DSLContext sql = payment.sql;
@@ -180,16 +180,16 @@ public final class Holds {
     }
 
     /**
-     * After a failover, re-evaluates the holds that wait for a webhook gap which operators have closed, and those that the lost commits may
-     * have lifted. Each call continues where the last one ended, and takes at most {@code limit} refunds per kind of hold and provider.
-     * Returns the ids of the refunds that changed.
+     * Re-evaluates holds after a database failover: those for possibly lost webhooks, once operators have accepted that loss, and others
+     * whose lifting the failover may have lost. Each call continues where the last one ended, and takes at most {@code limit} refunds per
+     * kind of hold and provider. Returns the ids of the refunds that changed.
      */
     public List<Long> liftAfterFailover(int limit) {
-        Condition isForGap = REFUND_JOBS.WAITS_FOR.eq(Waits.waitsForValue(HoldReason.WEBHOOK_GAP));
-        Condition isLeftOver = DSL.or(
-                isForGap.andNot(LostCommits.hasWebhookGap(REFUND_JOBS.PROVIDER)),
-                LostCommits.IS_IN_DOUBT.andNot(isForGap));
-        return transactions.read(sql -> heldRefunds.next(sql, isLeftOver, limit)).stream()
+        Condition isHeldForWebhookGap = REFUND_JOBS.WAITS_FOR.eq(Waits.waitsForValue(HoldReason.WEBHOOK_GAP));
+        Condition mayBeObsolete = DSL.or(
+                isHeldForWebhookGap.andNot(LostCommits.hasWebhookGap(REFUND_JOBS.PROVIDER)),
+                LostCommits.IS_IN_DOUBT.andNot(isHeldForWebhookGap));
+        return transactions.read(sql -> heldRefundScan.next(sql, mayBeObsolete, limit)).stream()
                 .filter(id -> transactions.write(sql -> update(LockedRefund.lock(sql, id))))
                 .toList();
     }

@@ -63,7 +63,7 @@ public final class Jobs {
         return found;
     }
 
-    /** Takes a returned refund off the operators' list. Returns whether it was on that list. */
+    /** Takes a refund whose money came back off the operators' list of returns to deal with. Returns whether it was on that list. */
     public static boolean markReturnHandled(DSLContext sql, long id) {
         return sql.update(REFUND_JOBS)
                         .setNull(REFUND_JOBS.WAITS_FOR)
@@ -111,7 +111,7 @@ public final class Jobs {
         }
     }
 
-    /** When the next claim may be made; null if there is nothing to claim. */
+    /** When a worker may next claim the refund for a provider call; null if no call is planned. */
     public static @Nullable Instant dueAt(RefundJobsRecord row) {
         return row.getLeaseUntil() == null ? row.getNextRunAt() : row.getLeaseUntil();
     }

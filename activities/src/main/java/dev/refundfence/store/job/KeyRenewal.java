@@ -6,13 +6,13 @@ import dev.refundfence.rules.Outflow;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 
 /**
- * The one exception to the rule that all sends of a refund carry the same provider key.
+ * The one exception to the rule that all sends of a refund carry the same idempotency key (the provider key).
  *
  * <p>For example, Adyen receives a refund of 45.00, and then refuses it by webhook because the balance is too low. After the top-up, the
  * same key would only get Adyen's first reply again, and Stripe likewise repeats a refusal for a day. Such a key is used up: nothing was
- * paid under it, and nothing can be. So the claim for the next send takes the {@linkplain ProviderKey#next next key}. A replayed refusal
- * also answers the earlier sends whose replies were lost ({@link CallResults}), but a later unanswered send keeps the key. After a failover
- * the next key may have been used already: see {@link dev.refundfence.rules.DatabaseTrust.LostKeys}.
+ * paid under it, and nothing can be. So the claim for the next send takes the {@linkplain ProviderKey#next next key}. The key is kept while
+ * a send with it has no known outcome. After a database failover the next key may have been used already: see
+ * {@link dev.refundfence.rules.DatabaseTrust.LostKeys}.
  */
 final class KeyRenewal {
 
@@ -21,7 +21,7 @@ final class KeyRenewal {
     /** Replaces a used-up key in the locked row. Call it before a claim for a send raises the attempt and writes the row. */
     static void renewIfUsedUp(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        if (isUsedUp(refund) && !mayBePaid(refund)) {
+        if (isKeyUsedUp(refund) && !mayRefundHaveBeenPaid(refund)) {
             row.setProviderKey(new ProviderKey(row.getProviderKey()).next().value());
             row.setKeyRenewedAfterAttempt(row.getAttempt());
             row.setSentRequest(null);
@@ -29,7 +29,7 @@ final class KeyRenewal {
         }
     }
 
-    private static boolean isUsedUp(LockedRefund refund) {
+    private static boolean isKeyUsedUp(LockedRefund refund) {
         RefundHistory history = refund.history();
         return history.hasRetryableFailure()
                 || (history.facts().everySendWasDeclined()
@@ -38,7 +38,7 @@ final class KeyRenewal {
                                         && declined.replayed()));
     }
 
-    private static boolean mayBePaid(LockedRefund refund) {
+    private static boolean mayRefundHaveBeenPaid(LockedRefund refund) {
         return refund.facts().trust().mayHaveLostSend()
                 || !refund.history().unread().isEmpty()
                 || refund.outflows().stream().anyMatch(Outflow::counts);

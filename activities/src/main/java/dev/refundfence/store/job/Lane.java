@@ -5,23 +5,26 @@ import dev.refundfence.core.Worded;
 import dev.refundfence.schema.tables.records.RefundJobsRecord;
 
 /**
- * The lanes of a provider's queue. Lanes that have due work share the rate limit by weight, so none starves. For example, behind 10,000
- * bulk refunds, single refunds get up to four of every five admissions.
+ * The kinds of work in a provider's queue. Lanes that have due work share the provider's rate limit by weight, so none starves. For
+ * example, while 10,000 bulk refunds wait (weight 1), single refunds (weight 4) get up to four of every five calls.
  */
 public enum Lane implements Worded {
-    /** The workflow only has to read the row: a webhook has proven the outcome, or the refund was closed or held from outside. */
+    /** No provider call is needed. The workflow is only woken to see a webhook's result, or that its refund was closed or put on hold. */
     NO_CALL(4),
-    /** An urgent look-up: after a lost reply, a takeover or new evidence. Look-ups of outflows use this lane too. */
+    /**
+     * An urgent status query: after a lost reply, an expired claim or a new provider report. Also used for queries about payments, disputes
+     * and refunds made elsewhere.
+     */
     LOOK_UP(4),
-    /** A send after an unknown outcome. It must not wait behind a backlog, because its key expires. */
+    /** A send after an unknown outcome. It must not wait behind a backlog, because its idempotency key expires. */
     RESEND(4),
-    /** The send of a single refund. */
+    /** The send of a refund that is not {@link #BULK}. */
     SINGLE(4),
     /** The send of a batch's refund, or of one whose request said that it is bulk. */
     BULK(1),
     /** The poll of a refund that is pending at its provider. */
     POLL(1),
-    /** Admitted, and not claimed yet. The refund is due again when its admission runs out. */
+    /** The refund has got its share of the rate limit, but no worker has claimed it yet. It is due again if none does in time. */
     ADMITTED(4);
 
     final int weight;
@@ -35,7 +38,7 @@ public enum Lane implements Worded {
         return this == RESEND || this == SINGLE || this == BULK;
     }
 
-    /** The lane for the refund's next claim. */
+    /** The lane in which the refund waits for its next step. */
     static Lane next(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
         if (Jobs.dueAt(row) == null || EvidenceApplier.hasUnreadProof(refund)) {

@@ -29,7 +29,10 @@ import org.jooq.DSLContext;
 import org.jooq.TableRecord;
 import org.jspecify.annotations.Nullable;
 
-/** A refund's row, locked for one transaction after its {@link LockedPayment}. Not thread-safe. */
+/**
+ * A refund's row, locked for one transaction after its {@link LockedPayment}. A <em>claim</em> is one worker's exclusive right to act on
+ * the refund, and a {@link Fence} identifies it. Not thread-safe.
+ */
 public final class LockedRefund {
 
     // The derived table finds the refund without a lock. The joins then lock the payment first, and the refund second.
@@ -81,7 +84,7 @@ public final class LockedRefund {
                 null);
     }
 
-    /** Null unless this fence holds the refund. An expired lease still counts until another claim takes over. */
+    /** Null unless the fence is that of the refund's current claim. A claim whose lease has expired stays current until it is replaced. */
     static @Nullable LockedRefund lock(DSLContext sql, Fence fence) {
         LockedRefund refund = lock(sql, "id = ?", List.of(fence.jobId()), fence);
         if (refund != null) {
@@ -123,7 +126,7 @@ public final class LockedRefund {
         return refund;
     }
 
-    /** The refund's claims, evidence and pauses, read from the database at the first use. */
+    /** The refund's claims, provider reports and pauses, read from the database at the first use. */
     public RefundHistory history() {
         if (history == null) {
             history = RefundHistory.read(sql, row);
@@ -139,7 +142,7 @@ public final class LockedRefund {
         return history().facts();
     }
 
-    /** The payment's refunds and outflows. This refund is listed individually, even where others are only summed up. */
+    /** The payment's refunds and money movements. This refund has its own entry, even where others are loaded only as a sum. */
     public PaymentBooks books() {
         history();
         return payment.books(row.getId());
@@ -187,7 +190,7 @@ public final class LockedRefund {
         }
     }
 
-    /** Whether the dispatcher has admitted the refund, and no claim has come since. */
+    /** Whether the dispatcher has admitted the refund (reserved rate limit for its next call), and no worker has claimed it since. */
     boolean isAdmitted() {
         return Worded.parse(Lane.class, row.getLane()) == Lane.ADMITTED;
     }
@@ -199,13 +202,16 @@ public final class LockedRefund {
     void acknowledgeWakeUp() {
         isLockedByItsWorkflow = true;
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
-        // If the refund is claimed, the claim may belong to a run that this one has replaced. Nothing else would tell
-        // this run that the old one has closed the refund, so it is woken when that lease ends.
+        // A current claim may belong to an older workflow run that this run has replaced. Nothing tells this run if the old one closes the
+        // refund, so it is woken when the claim's lease ends.
         row.setWakeAt(row.getLeaseUntil());
         row.setLane(Lane.next(this).word());
     }
 
-    /** After a refused claim, writes only the lane and the wake-up time, if that time has changed. Returns whether it wrote. */
+    /**
+     * After a refused claim, writes only the refund's queue ({@link Lane}) and the wake-up time, if that time has changed. Returns whether
+     * it wrote.
+     */
     boolean updateQueue() {
         return !Objects.equals(row.getWakeAt(), row.original(REFUND_JOBS.WAKE_AT))
                 && 1
@@ -217,8 +223,8 @@ public final class LockedRefund {
                                 row.getId());
     }
 
-    // Every update puts the refund into the right lane, and the dispatcher then wakes its workflow. For example, a
-    // cancel over HTTP leaves no call due, so it sets wake_at, and the waiting run reads the row and ends.
+    // Puts the refund into the queue for its next step, from which the dispatcher wakes its workflow. For example, a cancel over HTTP
+    // leaves no provider call due, so wake_at is set, and the waiting workflow wakes, reads the row and ends.
     private void requeue() {
         if (isAdmitted()) {
             return;
@@ -234,8 +240,8 @@ public final class LockedRefund {
     }
 
     /**
-     * Writes the changed columns of the refund, its claim and its payment. The WHERE clause is the fence: state, attempt and claim id must
-     * be as they were read, and a call is begun only once.
+     * Writes the changed columns of the refund, its claim and its payment. The WHERE clause rejects a stale writer: state, attempt and
+     * claim id must be as they were read, and {@code called_at} can be set only once.
      */
     void update() {
         row.setUpdatedAt(now());

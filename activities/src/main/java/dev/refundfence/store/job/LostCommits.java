@@ -21,8 +21,10 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failover or a restore may have lost, as recorded in {@code database_identity} and {@code closed_webhook_gaps}, whose comments in the
- * schema explain the fields. {@link #trust} derives what that means for one refund (docs/explanation/failover.md).
+ * Which commits a database failover or restore may have lost; {@link #trust} derives what that means for one refund. Sends stop until an
+ * operator <em>adopts</em> the database, that is accepts it despite the loss, and {@code epoch} counts those adoptions. A refund is <em>in
+ * doubt</em> while the provider may have got a send of it whose record is lost. The schema's comments on {@code database_identity} and
+ * {@code closed_webhook_gaps} explain the other fields; see also docs/explanation/failover.md.
  *
  * @param idCorrectedAt when the provider's id of the refund's payment was last corrected; null if never
  */
@@ -53,7 +55,7 @@ public record LostCommits(
                     .gt(REFUND_JOBS.CREATED_AT)
                     .or(DATABASE_IDENTITY.LOST_UNTIL.gt(REFUND_JOBS.UPLOADED_AT))));
 
-    /** Whether a failover may have lost webhooks of that provider, and operators have not accepted that gap yet. */
+    /** Whether a failover may have lost webhooks of that provider, and operators have not accepted that loss yet. */
     public static Condition hasWebhookGap(Field<String> provider) {
         Field<Long> closed = DSL.field(DSL.select(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH)
                 .from(CLOSED_WEBHOOK_GAPS)
@@ -77,7 +79,7 @@ public record LostCommits(
 
     static LostCommits fromRow(ResultSet row, Witnesses witnesses) throws SQLException {
         return new LostCommits(
-                check(row, witnesses),
+                readLossCheck(row, witnesses),
                 row.getBoolean("unadopted"),
                 row.getLong("epoch"),
                 row.getLong("closed_epoch"),
@@ -88,9 +90,9 @@ public record LostCommits(
                 RefundHistory.timeOrNull(row, "id_corrected_at"));
     }
 
-    // This instance's permission to send (its lease) is checked after the statement has read the database's time. So if
-    // the check passes, the time that is recorded for the send lies within the lease.
-    private static LossCheck check(ResultSet row, Witnesses witnesses) throws SQLException {
+    // This instance may send only for a short lease after each check of the database. The lease is tested after the query has read the
+    // database's time, so if the test passes, the time that is recorded for the send lies within the lease.
+    private static LossCheck readLossCheck(ResultSet row, Witnesses witnesses) throws SQLException {
         if (row.getBoolean("database_changed")) {
             return LossCheck.FAILED;
         }
@@ -100,50 +102,51 @@ public record LostCommits(
         return witnesses.holdsLease() ? LossCheck.PASSED : LossCheck.OVERDUE;
     }
 
-    /** {@code keySentAt}: the first recorded send under the key that the next send would carry, or null. */
+    /** {@code keySentAt}: when the idempotency key of the refund's next send was first sent, by our records; null if never. */
     DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
         // Until an operator adopts this database, instances on the old server may still be sending.
-        FailoverDoubt doubt = unadopted ? new FailoverDoubt(lostFrom, now, true) : doubt(job);
+        FailoverDoubt doubt = unadopted ? new FailoverDoubt(lostFrom, now, true) : findDoubt(job);
         if (lostUntil == null) {
             return new DatabaseTrust(check, false, doubt, null, null);
         }
         DatabaseTrust.LostKeys keys = null;
         Instant firstSentAt = job.getFirstSentAt();
         if (firstSentAt != null && (doubt != null || job.getDoubtClearedEpoch() > 0)) {
-            // lostFrom may not cover an earlier loss, whose keys can be as old as the refund's first send.
+            // An earlier failover may have lost sends from before lostFrom, so assume that the key is as old as the refund's first send.
             boolean hasEarlierLoss = epoch > 1 || unadopted;
             keys = new DatabaseTrust.LostKeys(
                     lostFrom, lostUntil, firstSentAt, hasEarlierLoss ? firstSentAt : keySentAt.get());
         }
-        boolean mayRepeat = job.getCreatedAt().isBefore(doubtUntil) && !wasAcceptedBeforeLoss(job);
+        boolean mayRepeatLostRequest = job.getCreatedAt().isBefore(doubtUntil) && !wasAcceptedBeforeLoss(job);
         return new DatabaseTrust(
                 check,
                 epoch > closedEpoch,
                 doubt,
                 keys,
-                mayRepeat ? Objects.requireNonNullElse(lostFrom, Instant.EPOCH) : null);
+                mayRepeatLostRequest ? Objects.requireNonNullElse(lostFrom, Instant.EPOCH) : null);
     }
 
     // Null unless a send of the refund may be lost. That includes a refund that was accepted after the loss, because it
     // may repeat a request that was lost together with its send, and every line of a batch that was uploaded before the
     // loss.
-    private @Nullable FailoverDoubt doubt(RefundJobsRecord job) {
+    private @Nullable FailoverDoubt findDoubt(RefundJobsRecord job) {
         if (lostUntil == null || epoch <= job.getDoubtClearedEpoch()) {
             return null;
         }
-        boolean isOfOldBatch =
+        boolean wasUploadedBeforeLoss =
                 job.getUploadedAt() != null && job.getUploadedAt().isBefore(lostUntil);
-        if (!isOfOldBatch && !job.getCreatedAt().isBefore(doubtUntil)) {
+        if (!wasUploadedBeforeLoss && !job.getCreatedAt().isBefore(doubtUntil)) {
             return null;
         }
         return new FailoverDoubt(
                 lostFrom,
                 lostUntil,
-                (wasAcceptedBeforeLoss(job) || mayHaveUsedAnotherId()) && !job.getCancelRequested());
+                (wasAcceptedBeforeLoss(job) || mayLostSendHaveUsedOldPaymentId()) && !job.getCancelRequested());
     }
 
-    // Example: a lost send has paid pi_12, and the caller then corrects the id to pi_21. No look-up there finds it.
-    private boolean mayHaveUsedAnotherId() {
+    // Example: a send whose record is lost has refunded payment pi_12, and the caller then corrects the payment's id to pi_21. Asking the
+    // provider about pi_21 does not find that refund.
+    private boolean mayLostSendHaveUsedOldPaymentId() {
         return idCorrectedAt != null && (lostFrom == null || idCorrectedAt.isAfter(lostFrom));
     }
 

@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
  * review as {@code insufficient_balance}. If the provider has queued it, it is polled as usual, because the provider pays it by itself
  * after a top-up.
  *
- * <p>An operator reports a top-up with one write to the provider's controls, however many refunds wait. The sweep then releases them
- * page by page, also after a crash. A released refund passes every check of a send again, and waits anew if the money is still not
- * enough. Thread-safe.
+ * <p>An operator reports a top-up with one write to the provider's controls, however many refunds wait. A periodic task then releases them
+ * page by page, also after a crash. A released refund passes every check of a send again, and waits anew if the money is still not enough.
+ * Thread-safe.
  */
 public final class LowBalances {
 
     private static final List<String> LOW_BALANCE_WAITS =
             List.of(WaitingRefunds.TOP_UP, Waits.waitsForValue(ReviewReason.INSUFFICIENT_BALANCE));
 
-    // A refund with a waiting proposal stays in review, because the proposal may end it or pay it in another way.
-    private static final Condition IS_REFUSED = REFUND_JOBS
+    // A refund stays in review while an operator's decision on it awaits approval, because that may end it or pay it in another way.
+    private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
             .STATE
             .eq(RefundState.MANUAL_REVIEW.word())
             .andNotExists(DSL.selectOne()
@@ -46,23 +46,23 @@ public final class LowBalances {
                     .and(REVIEW_RESOLUTIONS.ATTEMPT.eq(REFUND_JOBS.ATTEMPT))
                     .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING)));
 
-    // A queued refund's next poll may be hours away, and the refund would be shown as waiting until then.
-    private static final Condition IS_QUEUED_AND_UNPOLLED = REFUND_JOBS
+    // A refund that the provider has queued is polled early after a top-up, or it would be shown as waiting for hours.
+    private static final Condition IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP = REFUND_JOBS
             .STATE
             .eq(RefundState.READY.word())
             .and(REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.NOW))
             .and(REFUND_JOBS.UPDATED_AT.lt(PROVIDER_CONTROLS.TOPPED_UP_AT));
 
     /** The operator who has reported the top-up that releases the refund; null if none does. */
-    private static final Field<String> RELEASED_BY = DSL.field(DSL.select(PROVIDER_CONTROLS.TOPPED_UP_BY)
+    private static final Field<String> RELEASING_OPERATOR = DSL.field(DSL.select(PROVIDER_CONTROLS.TOPPED_UP_BY)
             .from(PROVIDER_CONTROLS)
             .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
             .and(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
             .and(REFUND_JOBS.WAITING_SINCE.le(PROVIDER_CONTROLS.TOPPED_UP_AT))
-            .and(IS_REFUSED.or(IS_QUEUED_AND_UNPOLLED)));
+            .and(IS_REFUSED_AND_UNDECIDED.or(IS_QUEUED_AND_UNPOLLED_SINCE_TOP_UP)));
 
     private final Transactions transactions;
-    private final WaitingRefunds.Scan waiting = new WaitingRefunds.Scan(LowBalances::waitsForTopUp);
+    private final WaitingRefunds.Scan waitingRefundScan = new WaitingRefunds.Scan(LowBalances::waitsForTopUp);
 
     public LowBalances(Transactions transactions) {
         this.transactions = transactions;
@@ -71,14 +71,15 @@ public final class LowBalances {
     /**
      * What waits for a top-up at one provider in one currency.
      *
-     * @param missingMinor the sum of the waiting refunds, in minor units. No provider tells us the balance, so a little less may do
+     * @param missingMinor the sum of the waiting refunds, in minor units. No provider tells us the balance, so a smaller top-up may be
+     *     enough
      * @param since when the oldest of them was sent, in UTC
      */
     public record LowBalance(String provider, String currency, int refunds, long missingMinor, Instant since) {}
 
     /** The exact sums by provider and currency; empty if no refund waits. Reads every refund that waits for a top-up, and no other. */
     public List<LowBalance> list() {
-        return transactions.read(sql -> sum(
+        return transactions.read(sql -> sumByProviderAndCurrency(
                 sql,
                 WaitingRefunds.longestWaitingIds(
                         sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
@@ -88,10 +89,10 @@ public final class LowBalances {
      * As {@link #list}, but cheap enough for a metric: counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
      */
     public static List<LowBalance> listCapped(DSLContext sql) {
-        return sum(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));
+        return sumByProviderAndCurrency(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));
     }
 
-    private static List<LowBalance> sum(DSLContext sql, Select<Record1<Long>> refunds) {
+    private static List<LowBalance> sumByProviderAndCurrency(DSLContext sql, Select<Record1<Long>> refunds) {
         return sql.select(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.CURRENCY,
@@ -127,23 +128,23 @@ public final class LowBalances {
     }
 
     /**
-     * Makes refunds due that were sent before their provider's last top-up: a refused one for a send, and a queued one for a look-up. Each
-     * call continues where the last one ended, and releases at most {@code limit} of each kind and provider. Returns their ids.
+     * Releases the refunds that were sent before their provider's last top-up: a refused one is sent again, and a queued one is polled now.
+     * Each call continues where the last one ended, and releases at most {@code limit} of each kind and provider. Returns their ids.
      */
     public List<Long> releaseToppedUp(int limit) {
-        return transactions.read(sql -> waiting.next(sql, RELEASED_BY.isNotNull(), limit)).stream()
+        return transactions.read(sql -> waitingRefundScan.next(sql, RELEASING_OPERATOR.isNotNull(), limit)).stream()
                 .filter(id -> transactions.write(sql -> release(LockedRefund.lock(sql, id))))
                 .toList();
     }
 
     private static boolean release(LockedRefund refund) {
         RefundJobsRecord row = refund.row;
-        // Asked again under the lock, because another instance or an operator may have been faster.
+        // Check again under the lock, because another instance or an operator may have released the refund meanwhile.
         String operator = refund.sql
-                .select(RELEASED_BY)
+                .select(RELEASING_OPERATOR)
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.ID.eq(row.getId()))
-                .fetchOne(RELEASED_BY);
+                .fetchOne(RELEASING_OPERATOR);
         if (operator == null) {
             return false;
         }

@@ -10,17 +10,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Paces the reads of payments that callers wait for, such as those of 10,000 registrations with earlier refunds. They do not pass the
- * dispatcher's queue. Their requests are charged to the provider's rate limit like any others, so the dispatcher gives way, and this quota
- * leaves it a quarter of the limit. All instances share the quota. Thread-safe.
+ * Paces the payment queries that go to a provider while a calling service waits, as when it registers 10,000 payments that were partly
+ * refunded elsewhere. These queries skip the refunds' queue but use the same rate limit, so they get at most three quarters of it, and the
+ * rest is left for queued refunds. All instances share the quota. Thread-safe.
  */
 public record PaymentReadQuota(Transactions transactions) {
 
-    private static final double SHARE = 0.75;
+    private static final double SHARE_OF_RATE_LIMIT = 0.75;
 
     /**
-     * Reserves the requests of one read, and returns how long to wait before making them. Empty, and nothing is reserved, if that would be
-     * longer than {@code longestWait}.
+     * Reserves the HTTP requests of one payment query, and returns how long to wait before making them. Empty, and nothing is reserved, if
+     * that would be longer than {@code longestWait}.
      *
      * @param requestsPerSecond the provider's whole rate limit
      */
@@ -34,7 +34,7 @@ public record PaymentReadQuota(Transactions transactions) {
                     name);
             var row = sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
             Instant now = DatabaseClock.read(sql);
-            TokenBucket bucket = TokenBucket.restore(SHARE * requestsPerSecond, row.getPermitsUsedUntil(), now);
+            TokenBucket bucket = TokenBucket.restore(SHARE_OF_RATE_LIMIT * requestsPerSecond, row.getPermitsUsedUntil(), now);
             Duration wait = DatabaseClock.timeLeft(now, bucket.permitsUsedUntil(now));
             boolean fits = wait.compareTo(longestWait) <= 0;
             row.setPermitsUsedUntil(bucket.minus(fits ? requests : 0).permitsUsedUntil(now));

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The permits that this instance holds or owes at each provider. A permit is one HTTP request's share of the provider's rate limit.
  * {@link Admissions} regularly moves each balance into the limit that all instances share. Thread-safe; no method waits.
  *
- * <p>For example, a send is admitted with two permits, and makes five requests. The third, fourth and fifth are charged as they are made,
- * so the next admissions come that much later. If the send makes only one request, the other permit is returned.
+ * <p>For example, two permits are reserved for a send, and it makes five requests. The third, fourth and fifth are charged as they are
+ * made, so the next calls start that much later. If the send makes only one request, the other permit is returned.
  */
 public final class PermitBalances {
 

@@ -39,20 +39,23 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a decision about a refund needs: its row, claims, evidence and pauses. Read in one statement after the row is locked.
+ * Everything that a decision about a refund needs, read in one statement after its row is locked. A <em>claim</em> is one worker's turn to
+ * call the provider for the refund, and an <em>observation</em> is a stored report from the provider, such as a reply or a webhook.
  *
  * @param row the refund. If it is locked, its changes in this transaction show here
  * @param now the database's time
- * @param hasOtherRefunds whether the payment has other refunds that the rules must read one by one (column {@code summed} is false)
- * @param hasOutflows whether the payment has an outflow that pays this refund or none
+ * @param hasOtherRefunds whether the payment has other refunds that must be loaded row by row, and not as one sum (column {@code summed} is
+ *     false)
+ * @param hasOutflows whether the payment has a movement of money that belongs to this refund, or to none of our refunds
  * @param hasSimilarRefundWithoutPayment whether a refund of this or an unknown amount was reported without its payment ({@link RefundsWithoutPayment})
  * @param providerPause why sends to the provider are paused; null if they are not
  * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
- * @param lockedUntil the end of the provider's latest lock-out; null if it never had one
+ * @param lockedUntil until when the provider last refused all calls because we called too often; null if it never did
  * @param lostCommits what a failover or a restore may have lost
  * @param claims oldest first
- * @param observationsOfEarlierKeys the observations that were stored under a provider key which {@link KeyRenewal} has replaced since
- * @param unread the observations that no write has evaluated, each with the time since when; updated by
+ * @param observationsOfEarlierKeys the observations that were stored under an idempotency key (provider key) which {@link KeyRenewal} has
+ *     replaced since
+ * @param unread the observations that no worker has evaluated yet, each with the time since which it waits; updated by
  *     {@link EvidenceApplier}
  */
 public record RefundHistory(
@@ -101,18 +104,21 @@ public record RefundHistory(
             LEFT JOIN unread_evidence u ON u.job_id = k.job_id AND u.observation_id = k.observation
             WHERE p.caller = ? AND p.payment_id = ?""";
 
-    /** A row of {@code refund_attempts}. {@code hasTotal}: whether the claim has stored the payment's refunded total. */
+    /**
+     * A row of {@code refund_attempts}. {@code hasRefundedTotal}: whether the claim has stored how much the provider showed as refunded,
+     * which is done only where it has no idempotency keys.
+     */
     record Claim(
             String claimId,
             RefundFacts.Call call,
             @Nullable String detail,
             Duration retryAfter,
-            boolean hasTotal,
+            boolean hasRefundedTotal,
             boolean endedInReview) {
 
         /**
-         * Fills a missing outcome from the stored {@code reply}, if any. A successful send's outcome is copied to its claim only when that
-         * ends.
+         * Fills a missing outcome from the stored {@code reply}, if any. A successful send's outcome is copied to its claim only when the
+         * claim ends.
          */
         Claim withOutcomeOfReply(@Nullable String reply) {
             return reply == null || call.outcome() != null || call.calledAt() == null
@@ -123,7 +129,7 @@ public record RefundHistory(
                                     call.attempt(), call.kind(), call.claimedAt(), call.calledAt(), reply, null),
                             detail,
                             retryAfter,
-                            hasTotal,
+                            hasRefundedTotal,
                             endedInReview);
         }
     }
@@ -227,8 +233,8 @@ public record RefundHistory(
         if (batchGate == BatchGate.PAUSED && !mayCurrentKeyHavePaid()) {
             return "batch " + row.getBatchId() + " is paused";
         }
-        // An unsent refund of a cancelled batch waits here until its next claim closes it. If a failover may have
-        // lost its send, it must not wait, because it has to be looked up first.
+        // An unsent refund of a cancelled batch waits here until its next claim closes it. If a failover may have lost its send, it is not
+        // paused, because the provider must first be asked whether it has paid.
         return isCancelRequested()
                         && row.getFirstSentAt() == null
                         && facts().trust().allowsCancel()
@@ -236,7 +242,10 @@ public record RefundHistory(
                 : null;
     }
 
-    /** Whether the refund must end unpaid as soon as that is safe: by its own cancel, or by its batch's unless a send may have paid. */
+    /**
+     * Whether the refund is to be cancelled as soon as that is safe: it has its own cancel request, or its batch is cancelled and no send
+     * can have paid it.
+     */
     boolean isCancelRequested() {
         return row.getCancelRequested() || (batchGate == BatchGate.CANCELLED && !mayCurrentKeyHavePaid());
     }
@@ -275,15 +284,15 @@ public record RefundHistory(
                 firstSentAt,
                 calls,
                 pauseChangedAt,
-                // The next send replaces a key whose refund has failed.
+                // After a retryable failure the next send gets a new key, which has no first send yet.
                 lostCommits.trust(row, () -> hasRetryableFailure() ? null : firstSentAt, now),
                 lockedUntil,
                 Waits.stoppedCallsWait(row));
     }
 
     /**
-     * The refund as an entry of {@link PaymentBooks}. Leaves out what an approver was shown and the time of its unanswered sends, which no
-     * rule reads while the payment {@linkplain PaymentBooks#isPlain has only ordinary refunds}.
+     * The refund as an entry of {@link PaymentBooks}. Leaves out what an approver was shown and the time of its unanswered sends. The rules
+     * need those only to compare refunds with each other, which they skip if {@link PaymentBooks#isPlain}.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
         return PaymentTables.toRefund(
@@ -292,7 +301,7 @@ public record RefundHistory(
 
     /** Whether the refund was sent to a provider without idempotency keys, where it blocks the payment's other refunds while it is open. */
     boolean wasSentWithoutKey() {
-        return claims.stream().anyMatch(claim -> claim.call().kind() == NextAction.SEND && claim.hasTotal());
+        return claims.stream().anyMatch(claim -> claim.call().kind() == NextAction.SEND && claim.hasRefundedTotal());
     }
 
     boolean wasInReview() {
@@ -370,7 +379,10 @@ public record RefundHistory(
                         outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending);
     }
 
-    /** Whether the newest claim found that the refund's account is no longer configured, so that nothing can be asked. */
+    /**
+     * Whether the newest claim found that the refund's account is no longer configured, so that the provider cannot be asked about the
+     * refund.
+     */
     public boolean isAccountGone() {
         return !claims.isEmpty() && claims.getLast().call().stopReason() == StopReason.WRONG_ACCOUNT;
     }
@@ -383,8 +395,7 @@ public record RefundHistory(
                 claim.detail(), call.isUnsent() ? "no call was begun" : "no answer is stored");
         if (call.isUnsent()) {
             StopReason reason = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-            // This stop requires a look-up. Report it as Unknown, so that EvidenceFold ranks it like an unanswered
-            // call.
+            // After this stop reason the provider must be asked what happened. As Unknown, EvidenceFold ranks it like an unanswered call.
             return SendRules.consequence(reason).effect() == SendRules.Effect.LOOK_UP
                     ? new ProviderOutcome.Unknown(why)
                     : new ProviderOutcome.NotSent(reason, why, claim.retryAfter());

@@ -22,8 +22,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Evaluates a look-up at a provider without idempotency keys. Such a provider shows only how much of a payment is refunded, so
- * {@link DifferenceRules} compares that total with the one from before the send.
+ * Finds out whether a send has paid, at a provider without idempotency keys. Such a provider shows only how much of a payment is refunded,
+ * so {@link DifferenceRules} compares that total with the one from before the send.
  */
 final class RefundedTotalLookUps {
 
@@ -37,7 +37,7 @@ final class RefundedTotalLookUps {
                 .map(ProviderOutcome.Pending.class::cast);
     }
 
-    /** Derives the look-up's outcome from the total that it has read, and stores that total with the claim. */
+    /** Derives the send's outcome from {@code total}, just fetched from the provider, and stores that total in {@code refund_attempts}. */
     static CallResult evaluate(
             LockedRefund refund, long capturedMinor, RefundedTotal total, ProviderContract contract) {
         RefundJobsRecord row = refund.row;
@@ -76,8 +76,9 @@ final class RefundedTotalLookUps {
     }
 
     /**
-     * Whether {@code only-refunder} is believed for this send. The declaration must cover the send, and our own records must not
-     * contradict it. For example, a dashboard refund of 5.00 on any payment shows that somebody else does refund on this account.
+     * Whether to believe the setting {@code only-refunder}, the merchant's declaration that nobody else refunds on this account. It must
+     * have been in force at the send, and our own records must not contradict it. For example, a dashboard refund of 5.00 on any payment
+     * shows that somebody else does refund on this account.
      */
     private static boolean isOnlyRefunder(
             LockedRefund refund, RefundAttemptsRecord send, AccountTerms terms, PaymentBooks books) {
@@ -94,13 +95,13 @@ final class RefundedTotalLookUps {
 
     private static DifferenceRules.Send describeSend(
             LockedRefund refund, RefundAttemptsRecord call, ProviderContract contract, String localId) {
-        Instant shownBy = Objects.requireNonNull(call.getCalledAt()).plus(contract.sendVisibleWithin());
+        Instant visibleBy = Objects.requireNonNull(call.getCalledAt()).plus(contract.sendVisibleWithin());
         return new DifferenceRules.Send(
                 Objects.requireNonNull(call.getRefundedMinor(), "a send begins only with its baseline"),
                 refund.row.getAmountMinor(),
                 pendingReplies(refund.history(), "send").findFirst().orElse(null),
                 pendingReplies(refund.history(), "lookup").findAny().isPresent(),
-                refund.history().claims().getLast().call().claimedAt().isAfter(shownBy),
+                refund.history().claims().getLast().call().claimedAt().isAfter(visibleBy),
                 localId);
     }
 

@@ -14,7 +14,7 @@ import org.jooq.impl.DSL;
 
 /**
  * The refunds of an account that were reported without their payment, for example by a webhook that carries only an id, and are still being
- * looked up. Any of them may have paid the debt that a send or a transfer is about to pay.
+ * looked up. Any of them may already have paid the customer for the same thing as a refund or bank transfer that we are about to make.
  */
 public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
 
@@ -30,8 +30,8 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
     }
 
     /**
-     * Whether such a refund may have paid the same debt as this send. Normally only one of the same or an unknown amount counts; if
-     * somebody had a reason to pay the customer by hand, any amount does.
+     * Whether this send could duplicate such a refund, and must wait for it. Normally only refunds of the same or an unknown amount are
+     * considered. All are if somebody had a reason to refund by hand, for example after a failed refund or a manual review.
      */
     static SendFacts.RefundWithoutPayment forSend(LockedRefund refund, ProviderContract contract, Instant askedAt) {
         boolean mayBePaidByHand =
@@ -40,28 +40,29 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
             return SendFacts.RefundWithoutPayment.NONE;
         }
         RefundsWithoutPayment all = ofAnyAmount(refund.sql, refund.row);
-        Condition alike = OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
-        RefundsWithoutPayment unplaced =
-                mayBePaidByHand ? all : new RefundsWithoutPayment(refund.sql, all.condition.and(alike));
-        if (!refund.sql.fetchExists(OUTFLOWS, unplaced.condition)) {
+        Condition hasSameOrUnknownAmount = OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
+        RefundsWithoutPayment candidates =
+                mayBePaidByHand ? all : new RefundsWithoutPayment(refund.sql, all.condition.and(hasSameOrUnknownAmount));
+        if (!refund.sql.fetchExists(OUTFLOWS, candidates.condition)) {
             return SendFacts.RefundWithoutPayment.NONE;
         }
-        return unplaced.mustBeAwaited(contract, askedAt)
+        return candidates.mustBeAwaited(contract, askedAt)
                 ? SendFacts.RefundWithoutPayment.AWAITED
                 : SendFacts.RefundWithoutPayment.LISTED;
     }
 
     /**
      * Whether a send or transfer must wait until these refunds are looked up. It need not if the provider lists the payment's refunds,
-     * unless a report is too new to be in that list. An overdue look-up is not waited for, because operators could not end that wait.
+     * unless a report is too new to be in that list. A look-up that is overdue is not waited for, because it might block the send for ever,
+     * and operators could not end that wait.
      *
-     * @param askedAt a database time before the payment was read; it is not used where the provider has no list
+     * @param askedAt a database time before we fetched the payment's refunds from the provider; unused if the provider cannot list them
      */
     public boolean mustBeAwaited(ProviderContract contract, Instant askedAt) {
-        Condition unlisted = contract.showsOutflows()
+        Condition mayBeUnlisted = contract.showsOutflows()
                 ? OUTFLOWS.HINTED_AT.gt(askedAt.minus(contract.lookup().visibilityDelay()))
                 : DSL.noCondition();
         return contract.lookup().findsAnyRefund()
-                && sql.fetchExists(OUTFLOWS, condition, OUTFLOWS.OVERDUE.isFalse(), unlisted);
+                && sql.fetchExists(OUTFLOWS, condition, OUTFLOWS.OVERDUE.isFalse(), mayBeUnlisted);
     }
 }

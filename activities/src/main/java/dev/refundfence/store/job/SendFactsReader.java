@@ -21,15 +21,19 @@ import java.util.Set;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the {@link SendFacts} on which {@code SendRules} allow or refuse a claimed refund's call. Usually needs no further SQL. */
+/**
+ * Collects the {@link SendFacts} on which {@code SendRules} allow or refuse a refund's provider call, mostly from rows that are already
+ * loaded.
+ */
 final class SendFactsReader {
 
     private SendFactsReader() {}
 
     /**
      * @param contract null if this process is not configured for the refund's account
-     * @param beginWithin how long after its claim a call may begin
-     * @param readVersion the payment's {@code read_version} before {@code read} began; {@code read} is ignored if the version has changed
+     * @param beginWithin how long after a worker has claimed the refund its call may begin
+     * @param readVersion the payment's {@code read_version} before the provider was asked; its answer, {@code read}, is ignored if the
+     *     version has changed
      */
     static SendFacts read(
             LockedRefund refund,
@@ -94,12 +98,13 @@ final class SendFactsReader {
     }
 
     /**
-     * The query for reading the refund's payment at the provider. If a refund was reported without its payment, the query omits our known
-     * total, which forces a full list: a total alone hides that refund if another of the same amount has come back.
+     * The query for reading the refund's payment at the provider. If the provider has reported a refund without naming its payment, the
+     * query omits the refunded total that we expect, so that all refunds are listed. Equal totals could hide that refund, if another of the
+     * same amount has failed meanwhile.
      */
-    static PaymentQuery paymentQuery(LockedRefund refund, SendFacts.RefundWithoutPayment unplaced) {
+    static PaymentQuery paymentQuery(LockedRefund refund, SendFacts.RefundWithoutPayment withoutPayment) {
         Long known =
-                unplaced == SendFacts.RefundWithoutPayment.NONE ? refund.books().refundedAtProvider() : null;
+                withoutPayment == SendFacts.RefundWithoutPayment.NONE ? refund.books().refundedAtProvider() : null;
         return PaymentTables.toPayment(refund.payment.row)
                 .query(refund.row.getAmountMinor(), refund.sendRequest().providerKey(), known);
     }

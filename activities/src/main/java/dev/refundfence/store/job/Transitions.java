@@ -25,21 +25,21 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only place that changes a refund's state. Applies a row of {@link RefundTransitions}: the fenced UPDATE, the
- * payment's balance, the history row and the outgoing event. An open refund reserves its amount, so only an acceptance and a
- * transition to a closed state change the balance.
+ * The only place that changes a refund's state. Applies a row of {@link RefundTransitions}: the UPDATE that rejects stale writers, the
+ * payment's balance, the row in {@code refund_transitions} and the outgoing event. An open refund reserves its amount, so only an
+ * acceptance and a transition to a closed state change the balance.
  */
 public final class Transitions {
     /** The recorded actor of a change that the application makes by itself. */
     public static final String SYSTEM_ACTOR = "refund-fence";
 
-    private static final int REASON_LENGTH = 500;
-    private static final int ACTOR_LENGTH = 128;
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final int MAX_ACTOR_LENGTH = 128;
 
-    // To detect lost commits, Witnesses remembers the history row of these frequent transitions, which costs no extra
-    // SQL. Any other transition, such as a cancel, may forbid a send, so it raises the heartbeat that every send
-    // checks.
-    private static final Set<TransitionCause> SELF_WITNESSED_CAUSES = Set.of(
+    // Witnesses detects commits that a database failover has lost. For these frequent causes it looks for the transition's own row later,
+    // which costs no extra write. Any other transition, such as a cancel, may forbid a send, so its commit raises a counter that is checked
+    // before every send.
+    private static final Set<TransitionCause> CAUSES_WITHOUT_HEARTBEAT = Set.of(
             TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
 
     private Transitions() {}
@@ -60,14 +60,14 @@ public final class Transitions {
         appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
-            // An operator's refund may duplicate one of the caller's, so the payment's refunds must now be compared.
+            // An operator's refund may duplicate one that the calling service asked for, so recheck all of the payment's refunds.
             if (row.getRequestedBy() != null) {
                 payment.markForRecount();
             }
         }
     }
 
-    /** Applies the transition, and writes the other columns that were set in the row. The refund's outflows must be saved first. */
+    /** Applies the transition, and writes the other columns that were set in the row. Save the refund's money movements first. */
     public static void apply(LockedRefund refund, TransitionCause cause, String actor, String reason) {
         RefundTransitions.Row transition = RefundTransitions.require(refund.state(), cause);
         RefundState to = transition.to();
@@ -82,8 +82,8 @@ public final class Transitions {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
         }
-        // Evidence is marked as read by the write that ends a claim, and when the refund closes. After that, only the
-        // look-ups of its outflows follow up on unconfirmed reports.
+        // The provider's reports count as evaluated once a worker has written its result or the refund closes. Reports that are still
+        // unconfirmed are then followed up only by the provider queries that are scheduled in the table outflows.
         if (to.isClosed() || (transition.from() == RefundState.RUNNING && to != RefundState.RUNNING)) {
             EvidenceApplier.markRead(refund);
         }
@@ -107,8 +107,8 @@ public final class Transitions {
                 && !from.isClosed()
                 && (transition.to().isClosed() || !history.maySendHavePaid())) {
             Holds.update(refund.payment);
-            // Rises of the payment's refunded total were not recorded while this refund was open, and its send may
-            // still be executed. So read the payment again.
+            // While this refund was open, a rise of the refunded total that the provider shows could have been its send, and was not
+            // recorded as somebody else's refund. That send may also still be executed. So fetch the payment again.
             if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
                 PaymentReads.request(refund.payment);
             }
@@ -116,8 +116,8 @@ public final class Transitions {
     }
 
     private static void setStateColumns(RefundJobsRecord row, RefundState state, Instant now) {
-        // A returned refund keeps the time of its success, and one that another system has paid keeps the time that its
-        // caller declared.
+        // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time that the calling
+        // service gave for it.
         boolean keepsTime = state == RefundState.RETURNED || state.word().equals(row.getState());
         row.setState(state.word());
 
@@ -131,9 +131,9 @@ public final class Transitions {
             row.setNotBefore(null);
             row.setPendingReason(null);
             row.setClosedAt(keepsTime ? row.getClosedAt() : now);
-            boolean isOwed = state == RefundState.RETURNED
+            boolean isCustomerStillOwed = state == RefundState.RETURNED
                     && !TransitionCause.PAID_ANOTHER_WAY.word().equals(row.getFailureCode());
-            Waits.set(row, isOwed ? WaitingRefunds.RETURNED : null, now);
+            Waits.set(row, isCustomerStillOwed ? WaitingRefunds.RETURNED : null, now);
         }
     }
 
@@ -144,18 +144,18 @@ public final class Transitions {
             String actor,
             @Nullable String reason) {
         RefundState from = transition.from();
-        var moved = new RefundTransitionsRecord();
-        moved.setJobId(row.getId());
-        moved.setAttempt(row.getAttempt());
-        moved.setFromState(from == null ? null : from.word());
-        moved.setToState(row.getState());
-        moved.setCause(transition.cause().word());
-        moved.setActor(Truncate.text(actor, ACTOR_LENGTH));
-        moved.setReason(Truncate.textOrNull(reason, REASON_LENGTH));
-        moved.setReviewReason(row.getReviewReason());
-        moved.setAt(row.getUpdatedAt());
-        Long id = PlainSql.insertOrDefer(sql, moved);
-        if (id != null && SELF_WITNESSED_CAUSES.contains(transition.cause())) {
+        var historyRow = new RefundTransitionsRecord();
+        historyRow.setJobId(row.getId());
+        historyRow.setAttempt(row.getAttempt());
+        historyRow.setFromState(from == null ? null : from.word());
+        historyRow.setToState(row.getState());
+        historyRow.setCause(transition.cause().word());
+        historyRow.setActor(Truncate.text(actor, MAX_ACTOR_LENGTH));
+        historyRow.setReason(Truncate.textOrNull(reason, MAX_REASON_LENGTH));
+        historyRow.setReviewReason(row.getReviewReason());
+        historyRow.setAt(row.getUpdatedAt());
+        Long id = PlainSql.insertOrDefer(sql, historyRow);
+        if (id != null && CAUSES_WITHOUT_HEARTBEAT.contains(transition.cause())) {
             Witnesses.witnessTransition(sql, id, row.getUpdatedAt());
         }
         if (transition.event() != null) {

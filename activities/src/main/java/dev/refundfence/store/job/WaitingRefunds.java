@@ -27,29 +27,29 @@ public final class WaitingRefunds {
     /** How many refunds of each group are listed and counted. */
     public static final int MAX_PER_GROUP = 1_000;
 
-    /** The {@code waits_for} of a refund that needs nobody but its provider. */
+    /** The {@code waits_for} of an open refund in the normal case: it waits only for its provider. */
     public static final String PROVIDER = "provider";
 
     /** The {@code waits_for} of a refund that its provider has queued until the balance is topped up. */
     public static final String TOP_UP = "top_up";
 
-    /** The {@code waits_for} of a returned refund that nobody has dealt with. */
+    /** The {@code waits_for} of a refund whose money came back, until an operator has dealt with it. */
     public static final String RETURNED = "returned";
 
-    /** The prefix of {@code waits_for} for a held refund, as in {@code held_disputed}. */
+    /** The prefix of {@code waits_for} for a refund whose send is on hold, as in {@code held_disputed}. */
     public static final String HELD_PREFIX = "held_";
 
     /** The prefix of {@code waits_for} for a refund in review, as in {@code review_outcome_unknown}. */
     public static final String REVIEW_PREFIX = "review_";
 
-    private static final Table<?> INDEX = REFUND_JOBS.forceIndex("ix_refund_jobs_waiting");
+    private static final Table<?> JOBS_BY_WAIT_INDEX = REFUND_JOBS.forceIndex("ix_refund_jobs_waiting");
 
     private WaitingRefunds() {}
 
     /** The refunds of one provider that wait for the same thing. */
     public record Group(String waitsFor, String provider) {
 
-        private Condition range() {
+        private Condition indexRange() {
             return REFUND_JOBS.WAITS_FOR.eq(waitsFor).and(REFUND_JOBS.PROVIDER.eq(provider));
         }
     }
@@ -68,8 +68,8 @@ public final class WaitingRefunds {
         Select<Record1<Long>> ids = selectIds(DSL.falseCondition());
         for (Group group : groups(sql, groupFilter)) {
             ids = ids.unionAll(DSL.select(REFUND_JOBS.ID)
-                    .from(INDEX)
-                    .where(group.range(), after)
+                    .from(JOBS_BY_WAIT_INDEX)
+                    .where(group.indexRange(), after)
                     .orderBy(REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
                     .limit(limit));
         }
@@ -92,7 +92,7 @@ public final class WaitingRefunds {
     private static List<Group> groups(DSLContext sql, Predicate<Group> groupFilter) {
         return sql
                 .select(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
-                .from(INDEX)
+                .from(JOBS_BY_WAIT_INDEX)
                 .where(REFUND_JOBS.WAITS_FOR.isNotNull())
                 .groupBy(REFUND_JOBS.WAITS_FOR, REFUND_JOBS.PROVIDER)
                 .fetch(Records.mapping(Group::new))
@@ -121,7 +121,7 @@ public final class WaitingRefunds {
 
         private static RollingScan newScan(Group group) {
             return new RollingScan(
-                    INDEX, group.range(), List.of(REFUND_JOBS.WAITING_SINCE.asc(), REFUND_JOBS.ID.asc()));
+                    JOBS_BY_WAIT_INDEX, group.indexRange(), List.of(REFUND_JOBS.WAITING_SINCE.asc(), REFUND_JOBS.ID.asc()));
         }
     }
 }

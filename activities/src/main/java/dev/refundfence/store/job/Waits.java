@@ -10,14 +10,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and sets what a refund waits for and since when: {@code waits_for} and {@code waiting_since} of its row. The cause is the word of
- * a {@link StopReason} while its calls are stopped, and otherwise one of those in {@link WaitingRefunds}.
+ * Reads and sets what a refund waits for and since when: {@code waits_for} and {@code waiting_since} of its row. {@code waits_for} is the
+ * name of a {@link StopReason} while our own checks stop the refund's provider calls, and otherwise one of the values in
+ * {@link WaitingRefunds}.
  */
 public final class Waits {
 
     private Waits() {}
 
-    /** Ends any special wait: the refund waits only for its provider again, counted from its acceptance. */
+    /** Resets the refund to the normal wait for its provider, counted from when we accepted the refund. */
     static void waitForProviderOnly(RefundJobsRecord row) {
         set(row, WaitingRefunds.PROVIDER, row.getCreatedAt());
     }
@@ -28,7 +29,10 @@ public final class Waits {
         row.setWaitingSince(since);
     }
 
-    /** Records why the newest claim's call was stopped, if it was. A refund that is queued for a top-up keeps waiting for that. */
+    /**
+     * Records why the refund's latest provider call was stopped, or resets the wait if it was not. Leaves a wait for a top-up of our
+     * balance at the provider as it is.
+     */
     static void updateAfterClaim(LockedRefund refund) {
         if (!WaitingRefunds.TOP_UP.equals(refund.row.getWaitsFor())) {
             Wait wait = refund.facts().currentWait();
@@ -46,7 +50,7 @@ public final class Waits {
         return cause == null ? null : new Wait(cause, row.getWaitingSince());
     }
 
-    /** The stop that this {@code waits_for} names; null if it names none. */
+    /** The stop reason that this {@code waits_for} names; null if it names none. */
     public static @Nullable StopReason stopReason(@Nullable String cause) {
         return Stream.of(StopReason.values())
                 .filter(reason -> reason.word().equals(cause))

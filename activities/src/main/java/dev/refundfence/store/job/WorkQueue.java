@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One of the dispatcher's queues: the refunds of one caller or batch in one {@link Lane} of a merchant account. Each account also has one
- * queue for its look-ups of outflows and reads of payments.
+ * queue, the outflow queue, for provider queries about its payments and about money that left them.
  *
- * @param caller the caller's name; empty for outflows
+ * @param caller the caller's name; empty for the outflow queue
  * @param batchId 0 unless it is a batch's own queue
  * @param firstDueAt when its first entry is due, by the database's clock
- * @param trialUntil null unless the batch is trying its first refunds; those that became due later wait for the result
+ * @param trialUntil null unless the batch is sending its first refunds as a trial; refunds that became due after this time wait until those
+ *     have results
  */
 public record WorkQueue(
         String provider,
@@ -33,7 +34,7 @@ public record WorkQueue(
         Instant firstDueAt,
         @Nullable Instant trialUntil) {
 
-    // Each group costs one step in its index, however long the queue is.
+    // Each GROUP BY is a loose index scan: one index seek per queue, however long the queue is.
     private static final String QUEUE_HEADS_SQL = """
             SELECT q.provider, q.provider_account, q.lane, q.caller, q.queue_batch_id, q.due_at, b.trial_until FROM (
                 SELECT provider, provider_account, lane, caller, queue_batch_id, MIN(due_at) AS due_at
@@ -49,8 +50,8 @@ public record WorkQueue(
             ) look_ups GROUP BY provider, provider_account""";
 
     /**
-     * All queues that are not empty, except those of batches that are paused or are being cancelled. The queue of a cancelled batch opens
-     * again after that, for the refunds that were sent before and need another send.
+     * All queues that are not empty, except those of batches that are paused or are being cancelled. The queue of a cancelled batch is
+     * listed again once all its lines are processed, for the refunds that were sent before and need another send.
      */
     public static List<WorkQueue> readAll(DSLContext sql) {
         return sql
@@ -113,11 +114,11 @@ public record WorkQueue(
 
         private Lane nextLane(List<Lane> lanes) {
             lanes.forEach(lane -> credits.merge(lane, lane.weight, Integer::sum));
-            Lane richest = lanes.stream()
+            Lane laneWithMostCredit = lanes.stream()
                     .max(Comparator.comparing(lane -> credits.getOrDefault(lane, 0)))
                     .orElseThrow();
-            credits.merge(richest, -lanes.stream().mapToInt(lane -> lane.weight).sum(), Integer::sum);
-            return richest;
+            credits.merge(laneWithMostCredit, -lanes.stream().mapToInt(lane -> lane.weight).sum(), Integer::sum);
+            return laneWithMostCredit;
         }
     }
 }
