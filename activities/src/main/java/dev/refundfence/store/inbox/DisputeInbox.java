@@ -28,8 +28,8 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what providers, their files and callers report of disputes. Each report is one transaction, which locks the payment, stores the
- * report and updates the holds of the payment's refunds. Every method is idempotent. Thread-safe.
+ * Stores the reports of disputes from providers, settlement files and callers. Each report is one transaction, which locks the payment,
+ * stores the report and blocks or releases the payment's unsent refunds. Every method is idempotent. Thread-safe.
  */
 public final class DisputeInbox {
     private final Transactions transactions;
@@ -47,12 +47,13 @@ public final class DisputeInbox {
     }
 
     /**
-     * Books a dispute that the caller reports as lost. Only two operators can undo that. The highest amount of each {@code disputeId}
-     * stays. Returns the updated payment; empty if this caller has no such payment.
+     * Lowers the balance by a dispute that the caller reports as lost. Only two operators together can undo that. If a {@code disputeId} is
+     * reported again, its highest amount is kept. Returns the updated payment; empty if this caller has no such payment.
      *
      * @param disputeId of the same form as an operation key
      * @param lostMinor above zero, in the payment's currency; null for the whole payment
-     * @param disputed the caller's mark from now on. A mere repeat does not clear the mark, which may by now stand for a newer dispute
+     * @param disputed the new value for {@link #setDisputed}. A mere repeat does not clear that flag, which may by now stand for a newer
+     *     dispute
      */
     public Optional<StoredPayment> reportLoss(
             Caller caller, String paymentId, String disputeId, @Nullable Long lostMinor, boolean disputed) {
@@ -114,7 +115,7 @@ public final class DisputeInbox {
     }
 
     /**
-     * Stores a dispute that a read of the payment has shown; {@code took} is that read's duration. Returns whether a registered payment was
+     * Stores a dispute that we fetched from the provider, in a call that lasted {@code took}. Returns whether a registered payment was
      * updated.
      */
     boolean storeFromPaymentRead(String provider, String account, Dispute shown, Duration took) {
@@ -132,8 +133,8 @@ public final class DisputeInbox {
     }
 
     /**
-     * Counts a chargeback that a settlement file shows, until the provider or two operators have confirmed or refuted it. Its status
-     * is {@code FAILED} if the file shows that the money came back.
+     * Lowers the balance by a chargeback that a settlement file shows, as unconfirmed until the provider or two operators have confirmed or
+     * refuted it. Its status is {@code FAILED} if the file shows that the money came back.
      */
     public void storeChargeback(String provider, String account, ReportedRefund chargeback) {
         // No failure is final, because a dispute that was won can still be lost.
@@ -144,7 +145,7 @@ public final class DisputeInbox {
                     LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.DISPUTE, chargeback.providerRefundId());
             boolean isReversal = chargeback.status() == ReportedRefund.Status.FAILED;
             // Operators have dismissed this dispute. The settlement comparison never passes on a line that they
-            // dismissed, so this line is a further chargeback, which counts again.
+            // dismissed, so this line is a further chargeback, which lowers the balance again.
             if (outflow.row().getOverruled() && !outflow.outflow().counts() && !isReversal) {
                 outflow.setStatus(OutflowStatus.NONE);
             }
@@ -154,8 +155,8 @@ public final class DisputeInbox {
             LockedPayment payment = outflow.payment();
             if ((saved || isReversal) && payment != null) {
                 Outflows.questionCallerReportedLosses(payment);
-                // The reversal matches no counted loss: we may have missed the loss, or the id is wrong. Read the
-                // payment to find out.
+                // The file reverses a chargeback that does not lower our balance: we may have missed the loss, or the
+                // id is wrong. Fetch the payment from the provider to find out.
                 if (isReversal && !outflow.outflow().counts()) {
                     PaymentReads.request(payment);
                 }

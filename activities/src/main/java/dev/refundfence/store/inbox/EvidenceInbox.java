@@ -42,8 +42,9 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores providers' webhooks and settlement lines as evidence, whenever they arrive and even if they match no refund.
- * Evidence is never fenced. Thread-safe.
+ * Stores providers' webhooks and settlement lines, whenever they arrive and even if they match no refund. Unlike a worker's writes, they
+ * need no fencing token. A <em>hint</em> is a report that a look-up at the provider must check; a <em>proof</em> needs no check.
+ * Thread-safe.
  */
 public final class EvidenceInbox {
 
@@ -66,8 +67,8 @@ public final class EvidenceInbox {
         /**
          * Stored and matched to a refund.
          *
-         * @param observationId the row
-         * @param refund the refund
+         * @param observationId the id of the stored report's row
+         * @param refund the request of the refund that the report is about
          */
         record Matched(long observationId, ValidRefundRequest refund) implements InboxAnswer {}
 
@@ -91,7 +92,7 @@ public final class EvidenceInbox {
         return store(origin, dedupKey(origin, event.id()), event);
     }
 
-    /** Stores a line of a settlement file, as a hint. One that an earlier file had is only looked up again. */
+    /** Stores a line of a settlement file, as a hint. A line that an earlier file had is not stored twice, but is applied again. */
     public void store(String provider, String account, SettlementLine line) {
         var origin = new Origin(provider, account, Outflow.Source.SETTLEMENT, Origin.Grade.HINT, true);
         if (store(origin, dedupKey(origin, line), line.toEvent()) instanceof InboxAnswer.Duplicate) {
@@ -159,7 +160,7 @@ public final class EvidenceInbox {
         }
     }
 
-    /** The provider's ids of the payment's refunds that count, or that the provider has ever shown. Reads without a lock. */
+    /** The provider's ids of the payment's refunds that lower its balance, or that the provider has ever shown. Reads without a lock. */
     public List<String> knownRefundIds(PaymentQuery payment) {
         var at = new Payment.ProviderRef(payment.provider(), payment.account(), payment.providerPaymentId());
         return transactions.read(sql -> sql.select(OUTFLOWS.REFERENCE)
@@ -186,11 +187,15 @@ public final class EvidenceInbox {
         });
     }
 
-    /** Stores a report that money may have left a payment of ours. It counts as unexplained money until the payment has been read. */
+    /**
+     * Stores a report that money may have left a payment of ours. The amount lowers the balance until the provider's list of refunds and
+     * disputes explains it.
+     */
     public void store(Origin origin, PaymentHint hint) {
         transactions.write(sql -> {
-            // A total that equals our records writes nothing, so no heartbeat is needed to detect its loss.
-            if (!applyHint(sql, origin, hint)) {
+            // A refunded total that we know already changes no money, so it does not matter if a failover loses this
+            // commit.
+            if (!applyPaymentHint(sql, origin, hint)) {
                 Transactions.skipHeartbeat(sql);
             }
             return true;
@@ -198,8 +203,8 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Stores that a payment's money was never collected. It counts as unexplained money, also if it is registered later, until operators
-     * decide.
+     * Stores that a payment's money was never collected. Nothing of it can be refunded until operators decide, even if the payment is
+     * registered only later.
      */
     public void store(Origin origin, WebhookMessage.Uncollected event) {
         transactions.write(sql -> {
@@ -217,16 +222,16 @@ public final class EvidenceInbox {
     }
 
     /** Returns whether anything was stored. */
-    private static boolean applyHint(DSLContext sql, Origin origin, PaymentHint hint) {
+    private static boolean applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
         boolean stored = false;
         for (LockedPayment payment : payments) {
             stored |= Outflows.applyPaymentHint(payment, origin, hint);
         }
-        // The payment is not registered yet. Usually the read before its first send will find this money. But a
-        // provider whose webhooks are proof may have no such read, and a dispute must never be missed, so request a
-        // read for later.
+        // The payment is not registered yet. Usually we fetch it from the provider before its first send, and find this
+        // money then. But where webhooks are proof we may not, and a dispute must never be missed. So have the payment
+        // fetched once it is registered.
         if (payments.isEmpty() && (origin.isProof() || hint.disputeId() != null)) {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
@@ -259,7 +264,9 @@ public final class EvidenceInbox {
         return applied;
     }
 
-    /** Stores a dispute that a read of its payment has just shown, which overrides older reports. {@code took} is that read's duration. */
+    /**
+     * Stores a dispute that we have just fetched from the provider, which overrides older reports. {@code took} is that call's duration.
+     */
     public boolean storeDisputeFromPaymentRead(String provider, String account, Dispute dispute, Duration took) {
         return new DisputeInbox(transactions).storeFromPaymentRead(provider, account, dispute, took);
     }
@@ -276,7 +283,7 @@ public final class EvidenceInbox {
         LockedRefund refund = lockRefund(sql, origin, event.refundRef());
         ReportedRefund reported = event.refund();
         ReportedRefund news =
-                reported == null && refund == null ? changeOfCountedRefund(sql, origin, event.refundRef()) : reported;
+                reported == null && refund == null ? changeReportIfPaidOut(sql, origin, event.refundRef()) : reported;
         InboxAnswer answer;
         if (refund == null) {
             long id = appendUnmatched(sql, origin, dedupKey, event);
@@ -294,7 +301,8 @@ public final class EvidenceInbox {
             } else {
                 boolean isKnown = EvidenceApplier.applyReport(sql, refund, reported, origin, outcome)
                         .isUnchanged();
-                // Most webhooks repeat a booked success. A failover that loses one loses nothing.
+                // Most webhooks repeat a success that we have recorded, so it does not matter if a failover loses this
+                // commit.
                 if (isKnown
                         && refund.state().isClosed()
                         && !refund.payment.row.touched()
@@ -305,19 +313,20 @@ public final class EvidenceInbox {
                 }
             }
         }
-        // If the webhook describes no refund, its hint about the payment is only a fallback for a refund that we cannot
-        // find (see ProviderEvent).
+        // Apply what the webhook says about the payment, such as its refunded total. If the webhook only names a refund
+        // and we know that refund, skip this: the look-up of that refund will show what changed.
         if (event.reply().hint() != null && (reported != null || (refund == null && news == null))) {
-            applyHint(sql, origin, event.reply().hint());
+            applyPaymentHint(sql, origin, event.reply().hint());
         }
         return answer;
     }
 
     /**
      * For a webhook that only names a refund id: a report of unknown status, which causes a look-up; null unless our records count that
-     * refund as paid out. For example, Adyen reverses a refund under a key that a failover has lost.
+     * refund as paid out. For example, Adyen reports the reversal of a refund whose idempotency key a failover has erased from our
+     * database.
      */
-    private static @Nullable ReportedRefund changeOfCountedRefund(
+    private static @Nullable ReportedRefund changeReportIfPaidOut(
             DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String id = about.providerRefundId();
         OutflowsRecord row = id == null ? null : Outflows.findRefund(sql, origin.provider(), origin.account(), id);
@@ -330,12 +339,12 @@ public final class EvidenceInbox {
     static long appendUnmatched(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
         ReportedRefund reported = event.refund();
         ProviderOutcome outcome = reported == null ? ProviderEvent.CHANGED : reported.outcome();
-        return append(sql, origin, dedupKey, event, null, event.refundRef().providerKey(), outcome);
+        return appendObservation(sql, origin, dedupKey, event, null, event.refundRef().providerKey(), outcome);
     }
 
     static InboxAnswer.Matched apply(LockedRefund refund, Origin origin, String dedupKey, ProviderEvent event) {
         ProviderOutcome outcome = event.outcomeFor().apply(refund.sendRequest());
-        long id = append(refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
+        long id = appendObservation(refund.sql, origin, dedupKey, event, refund.row.getId(), refund.row.getProviderKey(), outcome);
         if (!refund.state().isClosed()) {
             EvidenceApplier.onNewObservation(
                     refund,
@@ -345,7 +354,7 @@ public final class EvidenceInbox {
         return new InboxAnswer.Matched(id, Jobs.request(refund.row));
     }
 
-    private static long append(
+    private static long appendObservation(
             DSLContext sql,
             Origin origin,
             String dedupKey,
@@ -360,7 +369,9 @@ public final class EvidenceInbox {
         return ObservationLog.append(sql, origin, dedupKey, about, outcome, event.reply());
     }
 
-    /** The refund that has this key, or else the one that this provider's refund pays; null if there is neither. */
+    /**
+     * Locks our refund with the report's idempotency key, or else the one that the reported provider refund pays; null if neither exists.
+     */
     static @Nullable LockedRefund lockRefund(DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
         String key = about.providerKey();
         String id = about.providerRefundId();
@@ -373,10 +384,10 @@ public final class EvidenceInbox {
     private static @Nullable Long jobPaidBy(DSLContext sql, Origin origin, String providerRefundId) {
         OutflowsRecord outflow = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
         if (outflow != null) {
-            // This outflow was assigned to our refund, but we did not send it: for example, the caller's old system
-            // paid the same request. Its failure must then not be taken for the failure of our own send.
-            boolean isAnothersSend = outflow.getAssigned() && outflow.getBookedAt() == null;
-            return Outflows.isLinkTrusted(outflow) && !isAnothersSend ? outflow.getJobId() : null;
+            // This provider refund was said to pay our refund, but we did not send it: for example, the caller's old
+            // system paid the same request. Its failure must then not be taken for the failure of our own send.
+            boolean wasSentByAnotherSystem = outflow.getAssigned() && outflow.getBookedAt() == null;
+            return Outflows.isLinkTrusted(outflow) && !wasSentByAnotherSystem ? outflow.getJobId() : null;
         }
         return sql.fetchValue(
                 REFUND_JOBS.ID,

@@ -32,7 +32,10 @@ final class ListedRefunds {
 
     private ListedRefunds() {}
 
-    /** Schedules polls of the confirmed refunds that the list lacks, and counts the unexplained rest of the total as money paid out. */
+    /**
+     * Handles a list that does not explain the provider's refunded total. Starts polling the confirmed refunds that the list lacks, and
+     * lowers the payment's balance by the part of the total that our records lack.
+     */
     static void followUp(
             LockedPayment payment, Origin origin, List<ProviderEvent> listed, @Nullable PaymentHint total) {
         Set<String> ids = listed.stream()
@@ -40,14 +43,15 @@ final class ListedRefunds {
                 .collect(Collectors.toSet());
         Cases.pollOutflows(payment, it -> it.kind() == Outflow.Kind.REFUND && !ids.contains(it.reference()));
         if (total == null || payment.books().isExcessDecided(total.refunded())) {
-            // Operators may have decided on this very total. Counting it again at each read would block the refund for
-            // ever.
+            // Operators may already have confirmed or dismissed this total. Recording it again each time the payment is
+            // fetched would block the refund for ever.
             return;
         }
         Money refunded = total.refunded();
         if (refunded != null && payment.books().unexplainedMinor(refunded.minor()) == 0) {
-            // Our records explain the total, so only schedule a read. The incomplete list already stops the send, which
-            // operators can overrule; a blocking request for a read would return with each read, and they could not.
+            // Our records explain the total, so only fetch the payment again in the background. The incomplete list
+            // already stops the send, in a way that operators can overrule. PaymentReads.request would stop it anew
+            // with each fetch, whatever they decide.
             PaymentReads.schedule(payment);
         } else {
             Outflows.applyPaymentHint(payment, origin, total);
@@ -55,11 +59,11 @@ final class ListedRefunds {
     }
 
     /**
-     * The entries whose status is not yet proven in our records. A failed refund that we never heard of is left out, unless it has the key
-     * of one of our open sends.
+     * The listed refunds whose status the provider has not yet confirmed to us. A failed refund that we never heard of is left out, unless
+     * it has the idempotency key of one of our open sends.
      */
     static List<ProviderEvent> newOrChanged(DSLContext sql, Origin origin, List<ProviderEvent> listed) {
-        Set<String> sends = sql.select(REFUND_JOBS.PROVIDER_KEY)
+        Set<String> openSendKeys = sql.select(REFUND_JOBS.PROVIDER_KEY)
                 .from(REFUND_JOBS.forceIndex("uk_refund_jobs_provider_key"))
                 .where(REFUND_JOBS.PROVIDER.eq(origin.provider()), REFUND_JOBS.PROVIDER_ACCOUNT.eq(origin.account()))
                 .and(REFUND_JOBS.PROVIDER_KEY.in(listed.stream()
@@ -85,7 +89,7 @@ final class ListedRefunds {
                         return true;
                     }
                     boolean isUnknownFailure = reported.status() == ReportedRefund.Status.FAILED
-                            && !sends.contains(event.refundRef().providerKey())
+                            && !openSendKeys.contains(event.refundRef().providerKey())
                             && !proven.containsKey(reported.providerRefundId());
                     return !isUnknownFailure
                             && !reported.status().word().equals(proven.get(reported.providerRefundId()));
@@ -93,7 +97,7 @@ final class ListedRefunds {
                 .toList();
     }
 
-    /** Whether the entry is a succeeded refund of this payment that has no key of ours. */
+    /** Whether the entry is a succeeded refund of this payment that we did not send, as it has no idempotency key of ours. */
     static boolean isPaidOutside(ProviderEvent event, PaymentQuery payment) {
         ReportedRefund reported = event.refund();
         return reported != null
@@ -103,7 +107,8 @@ final class ListedRefunds {
     }
 
     /**
-     * Records the entry as proof, unless its outflow already has a proof, a reported failure, an operator's decision or one of our refunds.
+     * Records the listed refund as confirmed by the provider. Does nothing if it has a confirmed status or a reported failure already, if
+     * it is polled (as after an operator's decision), or if it pays one of our refunds.
      */
     static void confirm(DSLContext sql, Origin origin, ProviderEvent event) {
         ReportedRefund reported = Objects.requireNonNull(event.refund());

@@ -26,16 +26,17 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 
 /**
- * Matches <em>orphans</em>, the provider reports that matched no refund when they came, to refunds that have become known since, by our key
- * or by the provider's id. An orphan was never compared with a refund, so it counts only as a hint and causes a look-up. Thread-safe.
+ * Matches <em>orphans</em>, the provider reports that matched no refund when they came, to refunds that have become known since, by our
+ * idempotency key or by the provider's refund id. An orphan was never compared with a refund, so it decides nothing, and only causes a
+ * look-up at the provider. Thread-safe.
  */
 public final class OrphanMatcher {
 
-    // An orphan that names a key is never matched by id.
+    // An orphan that names an idempotency key is never matched by the provider's refund id.
     private static final Field<Long> MATCHING_REFUND = DSL.when(
                     PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull(),
-                    refundWith(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
-            .otherwise(refundWith(REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY)));
+                    refundIdWhere(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
+            .otherwise(refundIdWhere(REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY)));
 
     private static final Condition IS_NEW_MATCH = MATCHING_REFUND
             .isNotNull()
@@ -44,7 +45,7 @@ public final class OrphanMatcher {
                     .where(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID)));
 
     private final Transactions transactions;
-    private final RollingScan scanOfAll = newestFirst();
+    private final RollingScan cyclingScan = newestFirst();
 
     public OrphanMatcher(Transactions transactions) {
         this.transactions = transactions;
@@ -52,12 +53,12 @@ public final class OrphanMatcher {
 
     /**
      * Matches orphans and returns how many. Orphans grow without limit where other systems refund through the same account. So each call
-     * examines the newest ones, which are the likeliest to match, and the next window of all others, and matches at most {@code limit}
-     * of each.
+     * examines the newest ones, which are the likeliest to match, and the next part of a scan that cycles through all of them, and matches
+     * at most {@code limit} of each.
      */
     public int matchNext(int limit) {
         List<Match> found = transactions.read(sql -> {
-            List<Long> ids = Stream.of(newestFirst(), scanOfAll)
+            List<Long> ids = Stream.of(newestFirst(), cyclingScan)
                     .flatMap(scan -> scan.next(sql, IS_NEW_MATCH, limit).stream())
                     .map(row -> row.get(PROVIDER_OBSERVATIONS.ID))
                     .toList();
@@ -79,7 +80,7 @@ public final class OrphanMatcher {
                 List.of(PROVIDER_OBSERVATIONS.ID.desc()));
     }
 
-    private static Field<Long> refundWith(Condition same) {
+    private static Field<Long> refundIdWhere(Condition same) {
         return DSL.field(DSL.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS)
                 .where(REFUND_JOBS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
@@ -103,7 +104,7 @@ public final class OrphanMatcher {
         }
     }
 
-    /** A closed refund is never claimed, so only a look-up of the outflow can show that the outflow pays it. */
+    /** No worker looks a closed refund up. So look up the provider's refund that the orphan names, to see whether it paid ours. */
     private static void lookUpOutflow(LockedRefund refund, Observation orphan) {
         String id = orphan.providerRefundId();
         if (id == null) {
@@ -119,7 +120,9 @@ public final class OrphanMatcher {
         }
     }
 
-    /** Matches the orphans that name this provider id to a refund whose history has not been read yet. */
+    /**
+     * Matches the orphans that name this provider's refund id to {@code refund}. Call it before {@code refund.history()}, which is cached.
+     */
     static void matchAll(LockedRefund refund, String providerRefundId) {
         List<Long> orphans = refund.sql
                 .select(PROVIDER_OBSERVATIONS.ID)
@@ -134,7 +137,7 @@ public final class OrphanMatcher {
         store(refund, orphans);
     }
 
-    // All matches are inserted first, because the refund's history is read only once.
+    // All matches are inserted first, because refund.history() loads the refund's reports once and then caches them.
     private static void store(LockedRefund refund, List<Long> observationIds) {
         for (long id : observationIds) {
             refund.sql

@@ -49,8 +49,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Claims the look-ups of outflows, and stores their results. An outflow is any money that left a payment, such as a refund or a chargeback
- * (docs/explanation/outflows.md). A claim is fenced like a refund's. If its holder dies or gets a {@link CommitUnknownException}, the
- * look-up is due again when the lease ends. Thread-safe, also across processes.
+ * (docs/explanation/outflows.md). A look-up asks the provider about one outflow, and a <em>read</em> fetches all refunds and disputes of a
+ * payment. A claim is one worker's right to do a look-up, guarded by a fencing token. If that worker dies or gets a {@link
+ * CommitUnknownException}, the look-up is due again when the lease ends. Thread-safe, also across processes.
  */
 public final class OutflowLookUps {
 
@@ -74,9 +75,9 @@ public final class OutflowLookUps {
      * The right to look one outflow up and to write the result.
      *
      * @param attempt the fencing token
-     * @param origin the origin of what the look-up shows, as long as no newer claim exists
+     * @param origin marks the look-up's result as the provider's newest word, which holds only while no newer claim exists
      * @param payment null while it is not known or not registered
-     * @param send the call data of our refund that the outflow pays; null if it pays none
+     * @param send what is sent to the provider for our refund that the outflow pays; null if it pays none
      */
     public record Claim(
             Outflow outflow,
@@ -86,7 +87,7 @@ public final class OutflowLookUps {
             @Nullable Payment payment,
             @Nullable SendRequest send) {}
 
-    /** Claims a look-up that the dispatcher has admitted. Empty if it is no longer due, or if an open refund's own claims poll it. */
+    /** Claims the outflow's look-up. Empty if it is no longer due, or if the outflow pays an open refund whose workflow polls it anyway. */
     public Optional<Claim> claim(long id, ProviderContract contract) {
         return transactions.run(sql -> {
             LockedOutflow locked = LockedOutflow.lock(sql, id);
@@ -119,7 +120,7 @@ public final class OutflowLookUps {
     }
 
     /**
-     * Stores the provider's description of a refund. It is a proof, even if the claim is no longer the newest.
+     * Stores the provider's description of a refund. It is trusted even if the claim is no longer the newest.
      *
      * @param shown must have a {@link ProviderEvent#refund}
      */
@@ -133,7 +134,7 @@ public final class OutflowLookUps {
             }
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             boolean newest = outflow.row().getAttempt() == claim.attempt();
-            if (reported.status() == Status.FAILED && refund != null && mayPayAgain(refund, contract)) {
+            if (reported.status() == Status.FAILED && refund != null && lateSendMayStillPay(refund, contract)) {
                 if (newest) {
                     setStatusAndNextLookUp(outflow, outflow.outflow().status(), null, contract);
                     outflow.save();
@@ -159,19 +160,20 @@ public final class OutflowLookUps {
             if (payment != null && contract.capabilities().readsPayment()) {
                 requestReadIfMoneyMayBeHidden(payment, before.id(), changed && refund == null, hint);
             }
-            // A poll that shows nothing new is not kept: it would reopen a review each time.
+            // A look-up that shows nothing new is not stored as an observation, which would reopen a manual review each
+            // time.
             String dedupKey = "outflow/" + UUID.randomUUID();
             if (refund != null && changed) {
                 EvidenceInbox.apply(refund, origin, dedupKey, shown);
                 if (reported.status() == Status.FAILED
                         && contract.capabilities().readsPayment()) {
                     // Somebody may now pay the customer another way. First read the payment, because the refund may
-                    // have failed for the reason that other money has already paid the customer.
+                    // have failed because another refund or a chargeback has already paid the customer.
                     var unknown = new PaymentHint(List.of(), new Money(0, refund.row.getCurrency()));
                     Outflows.applyPaymentHint(refund.payment, origin, Objects.requireNonNullElse(hint, unknown));
                 }
             } else if (changed && payment != null) {
-                // A refund of a payment that is not ours gets no observation beyond its first report.
+                // Only for a registered payment. Of any other payment's refund we keep just the first report.
                 EvidenceInbox.appendUnmatched(sql, origin, dedupKey, shown);
             }
             return true;
@@ -179,17 +181,17 @@ public final class OutflowLookUps {
     }
 
     /**
-     * Makes a read due if the look-up has seen a total that differs from our records, or news about a refund that was made outside. Such a refund may
-     * replace another that has come back, and if only one of the two is reported, the provider's total hides the other.
+     * Requests a read of the payment if the look-up has seen a refunded total that differs from our records, or a change of a refund that
+     * we did not send. Such a refund may replace another that has come back. The total then stays the same, so only a read shows both.
      */
     private static void requestReadIfMoneyMayBeHidden(
-            LockedPayment payment, long outflowId, boolean isNewsFromOutside, @Nullable PaymentHint seen) {
+            LockedPayment payment, long outflowId, boolean outsideRefundChanged, @Nullable PaymentHint seen) {
         Money total = seen == null ? null : seen.refunded();
-        if (total == null && !isNewsFromOutside) {
+        if (total == null && !outsideRefundChanged) {
             return;
         }
         PaymentBooks books = payment.allBooks();
-        boolean mayReplaceAnother = isNewsFromOutside
+        boolean mayReplaceAnother = outsideRefundChanged
                 && books.outflows().stream()
                         .anyMatch(other -> other.id() == outflowId
                                 ? !other.counts()
@@ -202,7 +204,7 @@ public final class OutflowLookUps {
     }
 
     /** Whether a send may still arrive at a provider that would execute the failed refund again. */
-    private static boolean mayPayAgain(LockedRefund refund, ProviderContract contract) {
+    private static boolean lateSendMayStillPay(LockedRefund refund, ProviderContract contract) {
         return !contract.isFailureFinal()
                 && refund.state() == RefundState.SUCCEEDED
                 && refund.facts()
@@ -216,13 +218,14 @@ public final class OutflowLookUps {
             Claim claim, PaymentRead.Described shown, List<ProviderEvent> refunds, List<Dispute> disputes) {
         ProviderContract contract = claim.contract();
         Outflow outflow = claim.outflow();
-        write(claim, null, locked -> {
+        storeIfNewestClaim(claim, null, locked -> {
             LockedPayment payment = Objects.requireNonNull(locked.payment());
             if (outflow.kind() == Outflow.Kind.REFUND) {
                 return statusFromTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
             }
-            // Once the read names the refund or dispute behind unexplained money, that has its own outflow. The
-            // unexplained outflow is then reversed, so that the money does not count twice.
+            // An unexplained outflow is an amount that the provider reported without a refund or dispute. Once the read
+            // names one, that has its own outflow, so the unexplained one is reversed, lest the balance be lowered
+            // twice.
             Optional<Status> found = outflow.kind() == Outflow.Kind.UNEXPLAINED
                     ? Optional.of(Status.FAILED)
                             .filter(reversed -> shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
@@ -258,8 +261,8 @@ public final class OutflowLookUps {
     }
 
     /**
-     * At a provider without keys, a refunded total that covers our records proves each refund in them. A lower total makes each one
-     * unconfirmed.
+     * For a provider without idempotency keys, which may show only a refunded total. A total that covers all refunds in our records
+     * confirms this one. A lower total means that any of them may have come back, so this one is marked as contradicted.
      */
     private static OutflowStatus statusFromTotal(
             LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
@@ -282,17 +285,18 @@ public final class OutflowLookUps {
                 .afterUnansweredLookUp(contract, locked.now());
     }
 
-    /** Ends a look-up that has shown an entry which is probably no refund. */
+    /** Ends a look-up that has shown an entry which is probably no refund, such as the released rest of a partial capture at Stripe. */
     public void storeNotARefund(Claim claim, boolean ofAnotherPayment) {
-        write(claim, null, locked -> locked.outflow().status().afterNotARefund(ofAnotherPayment, locked.now()));
+        storeIfNewestClaim(claim, null, locked -> locked.outflow().status().afterNotARefund(ofAnotherPayment, locked.now()));
     }
 
     /** Ends a look-up that has not shown the outflow. Only {@code NotFound} is evidence that the outflow does not exist. */
     public void storeNotShown(Claim claim, ProviderOutcome outcome) {
         ProviderContract contract = claim.contract();
-        write(claim, outcome, locked -> {
+        storeIfNewestClaim(claim, outcome, locked -> {
             Outflow outflow = locked.outflow();
-            // A look-up by our key may have found another refund.
+            // Compare the ids, because a look-up by our idempotency key may have found another refund than this
+            // outflow.
             if (outcome instanceof ProviderOutcome.Failed failed
                     && outflow.reference().equals(failed.providerRefundId())) {
                 return outflow.status().afterFound(Status.FAILED, true, contract, locked.now());
@@ -303,7 +307,7 @@ public final class OutflowLookUps {
         });
     }
 
-    private void write(
+    private void storeIfNewestClaim(
             Claim claim, @Nullable ProviderOutcome outcomeIfNotShown, Function<LockedOutflow, OutflowStatus> result) {
         transactions.write(sql -> {
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
@@ -344,8 +348,8 @@ public final class OutflowLookUps {
         Instant countedAt = Objects.requireNonNullElse(outflow.outflow().countedAt(), outflow.now());
         boolean pointless =
                 contract.lookup().ways().isEmpty() && (status.isOverdue() || !status.hasContradictingHint());
-        // Operators are not asked about an outflow without a payment, so its look-ups end only once the provider
-        // answers.
+        // An outflow without a payment never goes to operators. So keep looking it up, even when overdue, until the
+        // provider answers.
         boolean staysOrphan = outflow.row().getCaller() == null && status.isOverdue() && !unanswered;
         boolean givenUp = !status.needsLookUp()
                 && !unanswered

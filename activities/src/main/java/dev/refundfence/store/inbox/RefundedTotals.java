@@ -50,10 +50,10 @@ public final class RefundedTotals {
                 return TransactionResult.rollBack(rise == 0 && !total.pending());
             }
             Map<String, Long> named = DifferenceRules.unknownRefunds(total, books);
-            boolean namesAll =
+            boolean listExplainsRise =
                     named.values().stream().mapToLong(Long::longValue).sum() == rise
-                            && named.keySet().stream().noneMatch(id -> isDismissed(books, id));
-            if (namesAll) {
+                            && named.keySet().stream().noneMatch(id -> isReversed(books, id));
+            if (listExplainsRise) {
                 named.forEach((id, minor) -> addOutsideRefund(payment, Outflow.Source.LOOKUP, id, minor, total));
             } else {
                 String name = "difference-" + UUID.randomUUID().toString().substring(0, RANDOM_SUFFIX_LENGTH);
@@ -63,8 +63,9 @@ public final class RefundedTotals {
         });
     }
 
-    // An outflow that no longer counts would ignore the same proof under its old id, so the rise then gets a new id.
-    private static boolean isDismissed(PaymentBooks books, String id) {
+    // A refund that was dismissed or has come back would ignore the same report under its old id, and not lower the
+    // balance. So the rise of the total is then stored under a new id.
+    private static boolean isReversed(PaymentBooks books, String id) {
         return books.outflows().stream().anyMatch(outflow -> outflow.reference().equals(id) && !outflow.counts());
     }
 

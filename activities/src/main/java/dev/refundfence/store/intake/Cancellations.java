@@ -19,7 +19,7 @@ import java.util.Objects;
 
 /** Cancels refunds that were never sent. Thread-safe. */
 public final class Cancellations {
-    private static final Duration RETRY_IN_REVIEW = Duration.ofSeconds(30);
+    private static final Duration RETRY_AFTER_WHILE_IN_REVIEW = Duration.ofSeconds(30);
     private final Transactions transactions;
 
     public Cancellations(Transactions transactions) {
@@ -37,10 +37,10 @@ public final class Cancellations {
                 return TransactionResult.rollBack(new NotFound());
             }
             if (!CancelRule.canCancel(refund)) {
-                CancelAnswer answer = notCancellable(refund);
-                // A repeated cancel commits too, to raise the heartbeat: the first COMMIT may have gone unconfirmed,
-                // and then no instance remembers a heartbeat by which a failover that loses the cancel would be
-                // noticed.
+                CancelAnswer answer = answerWhenNotCancellable(refund);
+                // A repeated cancel commits too. Each commit raises a counter that we remember, to notice if a failover
+                // loses commits. If the first cancel's COMMIT went unconfirmed, no instance remembers its counter, and
+                // a loss of that cancel would go unnoticed.
                 return answer instanceof Cancelled || CancelRule.requestCancel(refund)
                         ? TransactionResult.commit(answer)
                         : TransactionResult.rollBack(answer);
@@ -50,13 +50,13 @@ public final class Cancellations {
         });
     }
 
-    private static CancelAnswer notCancellable(LockedRefund refund) {
+    private static CancelAnswer answerWhenNotCancellable(LockedRefund refund) {
         RefundStatus status = refund.status();
         if (status.state().isClosed()) {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
         }
         return refund.row.getFirstSentAt() == null
-                ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_IN_REVIEW))
+                ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_AFTER_WHILE_IN_REVIEW))
                 : new AlreadyBegun(status);
     }
 }

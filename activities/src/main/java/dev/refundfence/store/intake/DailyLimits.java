@@ -30,12 +30,15 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         byCaller = Map.copyOf(byCaller);
     }
 
-    /** Adds the refund to today's total, which must be the transaction's last lock. Returns null if it fits; otherwise roll back. */
+    /** Adds the refund to today's total, whose row must be the transaction's last lock. Returns null if it fits; if not, roll back. */
     public AcceptAnswer.@Nullable Refused tryCount(DSLContext sql, ValidRefundRequest request, Instant now) {
-        return refusal(request, () -> add(sql, request.key().caller().value(), request.amount(), now));
+        return refusal(request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
     }
 
-    /** Counts many refunds of one caller in one transaction. The day's total stays locked from the first refund until the commit. */
+    /**
+     * Adds many refunds of one caller to the day's total in one transaction. That total stays locked from the first refund until the
+     * commit.
+     */
     final class Allowance {
         private final DSLContext sql;
         private final Instant now;
@@ -46,20 +49,20 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
             this.sql = sql;
             this.now = DatabaseClock.read(sql);
             Transactions.beforeCommit(
-                    sql, () -> taken.forEach((currency, minor) -> add(sql, caller, new Money(minor, currency), now)));
+                    sql, () -> taken.forEach((currency, minor) -> addToTodaysTotal(sql, caller, new Money(minor, currency), now)));
         }
 
         /** Counts the refund and returns null if it fits. A refused refund is not counted, so the transaction may continue. */
         AcceptAnswer.@Nullable Refused tryCount(ValidRefundRequest request) {
             String caller = request.key().caller().value();
             String currency = request.amount().currency();
-            long withIt = taken.getOrDefault(currency, 0L) + request.amount().minor();
+            long addedWithThisRefund = taken.getOrDefault(currency, 0L) + request.amount().minor();
             AcceptAnswer.Refused refusal = refusal(
                     request,
-                    () -> before.computeIfAbsent(currency, any -> add(sql, caller, new Money(0, currency), now))
-                            + withIt);
+                    () -> before.computeIfAbsent(currency, any -> addToTodaysTotal(sql, caller, new Money(0, currency), now))
+                            + addedWithThisRefund);
             if (refusal == null && before.containsKey(currency)) {
-                taken.put(currency, withIt);
+                taken.put(currency, addedWithThisRefund);
             }
             return refusal;
         }
@@ -77,7 +80,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         return refusal(request, () -> request.amount().minor());
     }
 
-    private AcceptAnswer.@Nullable Refused refusal(ValidRefundRequest request, LongSupplier totalWithIt) {
+    private AcceptAnswer.@Nullable Refused refusal(ValidRefundRequest request, LongSupplier totalWithThisRefund) {
         String caller = request.key().caller().value();
         Map<String, Long> limits = byCaller.getOrDefault(caller, Map.of());
         if (limits.isEmpty()) {
@@ -85,7 +88,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         }
         Money amount = request.amount();
         Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
-        return amount.minor() <= limit.minor() && totalWithIt.getAsLong() <= limit.minor()
+        return amount.minor() <= limit.minor() && totalWithThisRefund.getAsLong() <= limit.minor()
                 ? null
                 : new AcceptAnswer.Refused(
                         RefusalCode.DAILY_LIMIT_EXCEEDED,
@@ -95,7 +98,7 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
     }
 
     /** Adds the amount and returns today's total. */
-    private static long add(DSLContext sql, String caller, Money amount, Instant now) {
+    private static long addToTodaysTotal(DSLContext sql, String caller, Money amount, Instant now) {
         Instant today = now.truncatedTo(ChronoUnit.DAYS);
         var insert = sql.insertInto(DAILY_TOTALS)
                 .set(DAILY_TOTALS.CALLER, caller)

@@ -45,23 +45,23 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the earlier refunds that a caller declares into its payment's books (docs/explanation/outflows.md, History). Each is an outflow.
- * What else it becomes depends on its key:
+ * Imports the refunds that another system made, as a caller declares them when it registers a payment (docs/explanation/outflows.md,
+ * History). Each is stored as an outflow, which lowers the payment's balance. What else happens depends on its operation key:
  *
  * <ul>
  *   <li>With a new key it is stored as a succeeded refund, so that a request under this key is a repeat.
- *   <li>With the key of a refund that was asked for here, both systems have got that request. The outflow is assigned to that refund,
- *       which is then not sent, or is a case if it was.
- *   <li>Without a key it names no debt. It is {@linkplain Outflow#isHistory history} if nobody has asked for a refund of the payment
- *       yet. Otherwise it may have paid such a request, and counts like any refund that was made outside.
+ *   <li>With the key of a refund that was asked for here, both systems have got that request. The outflow is recorded as paying our
+ *       refund, which is then not sent. If it was sent already, operators are asked about the double payment.
+ *   <li>Without a key, it stops no later refund if nobody has asked for a refund of the payment yet. Otherwise it may have paid such a
+ *       request, and is checked as a possible double payment like any refund that we did not send.
  * </ul>
  *
- * <p>A declaration takes no money out of the books. After a {@link RefusedException} the transaction must be rolled back.
+ * <p>An import never removes a recorded outflow. After a {@link RefusedException} the transaction must be rolled back.
  */
 final class EarlierRefunds {
 
     /** How far in the future {@code refunded_at} may be, because a caller may give its local time as UTC. */
-    private static final Duration CLOCK_MARGIN = Duration.ofDays(1);
+    private static final Duration MAX_FUTURE_OFFSET = Duration.ofDays(1);
 
     private final LockedPayment payment;
     private final DeclaredHistory history;
@@ -81,19 +81,19 @@ final class EarlierRefunds {
         this.hasNoRefundRequest = payment.allBooks().hasOnlyHistory();
         history.listed().stream()
                 .filter(entry -> entry.refund() != null)
-                .forEach(entry -> addListed(Objects.requireNonNull(entry.refund()), ownOperationKey(entry)));
+                .forEach(entry -> addRefundListedByProvider(Objects.requireNonNull(entry.refund()), ownOperationKey(entry)));
         if (total != null) {
-            total.listed().forEach((id, minor) -> addListed(succeeded(id, minor, null), null));
+            total.listed().forEach((id, minor) -> addRefundListedByProvider(succeededReport(id, minor, null), null));
         }
     }
 
-    /** Returns whether the books have changed. */
+    /** Imports the declared refunds. Returns whether the payment's records have changed. */
     static boolean declare(LockedPayment payment, DeclaredHistory history) {
         payment.markForRecount();
         return new EarlierRefunds(payment, history).declareAll();
     }
 
-    /** Whether the payment's books already have all these refunds, with the same amounts and operation keys. */
+    /** Whether the payment's records already have all these refunds, with the same amounts and operation keys. */
     static boolean areDeclared(LockedPayment payment, List<EarlierRefund> refunds) {
         String currency = payment.row.getCurrency();
         Map<Integer, KnownRefund> matches = HistoryMatching.match(
@@ -107,7 +107,7 @@ final class EarlierRefunds {
         });
     }
 
-    private static Map<String, KnownRefund> knownRefunds(LockedPayment payment, boolean isRead) {
+    private static Map<String, KnownRefund> knownRefunds(LockedPayment payment, boolean wasReadAtProvider) {
         PaymentBooks books = payment.allBooks();
         Map<String, KnownRefund> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
@@ -122,13 +122,13 @@ final class EarlierRefunds {
                                 outflow.counts(),
                                 outflow.createdNoLaterThan(),
                                 books.entry(outflow).operationKey(),
-                                isRead || outflow.isHistory() || outflow.source() == Outflow.Source.CALLER));
+                                wasReadAtProvider || outflow.isHistory() || outflow.source() == Outflow.Source.CALLER));
             }
         }
         return known;
     }
 
-    private void addListed(ReportedRefund refund, @Nullable String ownKey) {
+    private void addRefundListedByProvider(ReportedRefund refund, @Nullable String ownKey) {
         String id = refund.providerRefundId();
         KnownRefund stored = known.get(id);
         listed.put(id, refund);
@@ -144,7 +144,10 @@ final class EarlierRefunds {
                         true));
     }
 
-    /** The operation key of the refund of ours that the listed entry belongs to, or null. A very recent send has no outflow yet. */
+    /**
+     * The operation key of our refund that the provider's list entry is about, or null. Found by provider key, as a new send has no
+     * outflow.
+     */
     private @Nullable String ownOperationKey(ProviderEvent entry) {
         return entry.refundRef().providerKey() == null
                 ? null
@@ -158,7 +161,8 @@ final class EarlierRefunds {
     }
 
     private boolean declareAll() {
-        // A provider without keys shows only a refunded total, in which our send would look like a declared refund.
+        // A provider without idempotency keys shows only a refunded total, in which a send of ours that is under way
+        // would look like a declared refund.
         if (payment.allBooks().isTurnTaken()) {
             throw new RefusedException(
                     RefusalCode.PROVIDER_UNAVAILABLE,
@@ -204,7 +208,7 @@ final class EarlierRefunds {
             return false;
         }
         boolean isHistory = key == null ? hasNoRefundRequest : requested == null;
-        String reference = match == null ? newReference(refund) : match.reference();
+        String reference = match == null ? declaredOrGeneratedId(refund) : match.reference();
         Origin origin = payment.origin(
                 Outflow.Source.CALLER, Origin.Grade.PROOF, history.contract().isFailureFinal());
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.REFUND, reference);
@@ -215,7 +219,7 @@ final class EarlierRefunds {
         if (listed.containsKey(reference)) {
             outflow.applyReport(listed.get(reference), origin, null);
         } else if (status.proven() == null && !status.overruled()) {
-            outflow.applyReport(succeeded(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
+            outflow.applyReport(succeededReport(reference, refund.amountMinor(), refund.refundedAt()), origin, null);
         }
         if (!outflow.outflow().isConfirmed() || outflow.row().getCaller() == null) {
             throw invalid(field + ": the provider or operators say that this refund has paid nothing; leave it out");
@@ -237,7 +241,7 @@ final class EarlierRefunds {
         Instant at = refund.refundedAt();
         Money amount = money(refund.amountMinor());
         AccountTerms account = history.contract().account();
-        if (at != null && at.isAfter(payment.lockedAt.plus(CLOCK_MARGIN))) {
+        if (at != null && at.isAfter(payment.lockedAt.plus(MAX_FUTURE_OFFSET))) {
             throw invalid(field + ".refunded_at is in the future; give the time at which the refund was made");
         }
         if (account.onlyRefunder() && (at == null || at.isAfter(account.onlyRefunderSince()))) {
@@ -317,14 +321,14 @@ final class EarlierRefunds {
         outflow.bookAs(row, at);
     }
 
-    private static String newReference(EarlierRefund refund) {
+    private static String declaredOrGeneratedId(EarlierRefund refund) {
         return Objects.requireNonNullElseGet(
                 refund.providerRefundId(), () -> ParsedRefund.LOCAL_ID_PREFIX + UUID.randomUUID());
     }
 
-    private ReportedRefund succeeded(String id, long minor, @Nullable Instant madeBy) {
+    private ReportedRefund succeededReport(String id, long minor, @Nullable Instant createdNoLaterThan) {
         return new ReportedRefund(
-                id, List.of(payment.row.getProviderPaymentId()), money(minor), ReportedRefund.Status.SUCCEEDED, madeBy);
+                id, List.of(payment.row.getProviderPaymentId()), money(minor), ReportedRefund.Status.SUCCEEDED, createdNoLaterThan);
     }
 
     private RefundKey refundKey(String key) {

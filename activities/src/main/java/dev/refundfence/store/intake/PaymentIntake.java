@@ -36,8 +36,8 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers and corrects callers' payments, raises their captured amounts and stores their earlier refunds. Each of these is one
- * transaction, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ * Registers and corrects callers' payments, raises their captured amounts and stores the refunds that other systems made earlier. Each of
+ * these is one transaction, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
 public final class PaymentIntake {
 
@@ -68,21 +68,21 @@ public final class PaymentIntake {
     }
 
     /**
-     * Stores the payment, or brings the stored one up to date. For example, a payment of 40.00 that is registered again with 100.00 grows,
-     * and a late repeat of the 40.00 then changes nothing.
+     * Stores the payment, or brings the stored one up to date. For example, a payment of 40.00 is registered again with 100.00 after a
+     * further capture. Its captured amount becomes 100.00, and a late repeat of the 40.00 then changes nothing.
      *
      * @param history null if the payment has no earlier refunds
      */
     public RegisterAnswer register(Payment payment, @Nullable DeclaredHistory history) {
         return RegisterAnswer.catchingRefusal(() -> {
             try {
-                return write(sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
+                return writeOrRefuse(sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
             } catch (DuplicateKeyException taken) {
                 requireNoConflict(payments, payment);
                 if (payments.find(payment.providerRef()).isEmpty()) {
                     throw taken;
                 }
-                return write(sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
+                return writeOrRefuse(sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
             }
         });
     }
@@ -103,14 +103,14 @@ public final class PaymentIntake {
                         .collect(Collectors.toSet());
         Set<String> taken = stored.stream().map(Payment::paymentId).collect(Collectors.toCollection(HashSet::new));
         Map<List<String>, List<Payment>> newByAccount = new HashMap<>();
-        List<Payment> singly = new ArrayList<>();
+        List<Payment> oneByOne = new ArrayList<>();
         for (Payment payment : all) {
             List<String> account = List.of(
                     payment.providerRef().provider(), payment.providerRef().account());
             if (taken.add(payment.paymentId())) {
                 newByAccount.computeIfAbsent(account, any -> new ArrayList<>()).add(payment);
             } else if (!stored.contains(payment)) {
-                singly.add(payment);
+                oneByOne.add(payment);
             }
         }
         for (List<Payment> together : newByAccount.values()) {
@@ -120,11 +120,11 @@ public final class PaymentIntake {
                     return together;
                 });
             } catch (DuplicateKeyException conflict) {
-                singly.addAll(0, together);
+                oneByOne.addAll(0, together);
             }
         }
         Map<String, RegisterAnswer.Refused> refusals = new HashMap<>();
-        for (Payment payment : singly) {
+        for (Payment payment : oneByOne) {
             if (register(payment) instanceof RegisterAnswer.Refused refused) {
                 refusals.put(payment.paymentId(), refused);
             }
@@ -132,7 +132,7 @@ public final class PaymentIntake {
         return refusals;
     }
 
-    private RegisterAnswer write(Function<DSLContext, RegisterAnswer> work) {
+    private RegisterAnswer writeOrRefuse(Function<DSLContext, RegisterAnswer> work) {
         try {
             return transactions.write(work);
         } catch (DuplicateKeyException taken) {
@@ -152,14 +152,14 @@ public final class PaymentIntake {
     }
 
     private static StoredPayment update(LockedPayment locked, Payment payment, @Nullable DeclaredHistory history) {
-        requireSame(PaymentTables.toPayment(locked.row), payment);
+        requireSameExceptAmount(PaymentTables.toPayment(locked.row), payment);
         boolean changed = payment.captured().minor() > locked.row.getCapturedMinor();
         if (changed) {
             locked.replaceRegistration(payment);
         }
         changed |= history != null && EarlierRefunds.declare(locked, history);
         if (changed) {
-            recheckReviews(locked);
+            recheckUnsentRefundsInReview(locked);
         }
         return locked.snapshot();
     }
@@ -172,11 +172,11 @@ public final class PaymentIntake {
     /** Throws a {@link RefusedException} if one of the payment's two ids is registered for another payment. */
     public static void requireNoConflict(KnownPayments payments, Payment payment) {
         payments.find(payment.caller(), payment.paymentId())
-                .ifPresent(stored -> requireSame(stored.payment(), payment));
+                .ifPresent(stored -> requireSameExceptAmount(stored.payment(), payment));
         requireOwner(payments, payment);
     }
 
-    private static void requireSame(Payment stored, Payment payment) {
+    private static void requireSameExceptAmount(Payment stored, Payment payment) {
         if (!isSameExceptAmount(stored, payment)) {
             throw conflict("payment_id stands for another payment: " + describe(stored)
                     + "; if that was a mistake, send a correction");
@@ -219,15 +219,15 @@ public final class PaymentIntake {
         if (wrong.equals(right)) {
             return locked.snapshot();
         }
-        boolean onlyTheAmount = isSameExceptAmount(wrong, right);
-        if (!onlyTheAmount) {
+        boolean onlyAmountChanges = isSameExceptAmount(wrong, right);
+        if (!onlyAmountChanges) {
             requireNothingSent(locked);
-            requireNothingLeftBehind(locked.allBooks(), wrong, right);
+            requireCorrectionLosesNoRecord(locked.allBooks(), wrong, right);
             requireNoRefundByProviderId(locked);
         }
         locked.replaceRegistration(right);
         long missing = locked.row.getExcessMinor() - locked.allBooks().unsentMinor();
-        if (onlyTheAmount
+        if (onlyAmountChanges
                 && missing > 0
                 && right.captured().minor() < wrong.captured().minor()) {
             throw new RefusedException(
@@ -238,8 +238,9 @@ public final class PaymentIntake {
         if (!wrong.providerRef().equals(right.providerRef())) {
             lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LostCommits::reopenDoubt);
         }
-        recheckReviews(locked);
-        // Re-evaluate the holds of open refunds, because approvals and disputes are tied to the provider's payment id.
+        recheckUnsentRefundsInReview(locked);
+        // Decide again which open refunds must wait, because approvals and disputes are tied to the provider's payment
+        // id.
         lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(Holds::update);
         OperatorActions.record(
                 locked.sql,
@@ -279,34 +280,34 @@ public final class PaymentIntake {
 
     /**
      * Refuses a correction that would lose money which only our records know: a bank transfer, a declared refund, or a loss that the caller
-     * reported. The old provider id could be registered again without it, and be refunded twice. A waiting refund would also lose the
-     * outside refund that is assigned to it, and be sent.
+     * reported. The old provider id could be registered again without it, and be refunded twice. And a waiting refund that somebody else's
+     * refund has already paid would lose that link, and be sent.
      *
      * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those.
      */
-    private static void requireNothingLeftBehind(PaymentBooks books, Payment wrong, Payment right) {
-        Set<Outflow.Source> ownWord = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
+    private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment wrong, Payment right) {
+        Set<Outflow.Source> onlyInOurRecords = Set.of(Outflow.Source.HISTORY, Outflow.Source.CALLER, Outflow.Source.OPERATOR);
         if (!wrong.providerRef().equals(right.providerRef())
                 && books.outflows().stream()
                         .filter(Outflow::counts)
-                        .anyMatch(outflow -> outflow.assigned() || ownWord.contains(outflow.source()))) {
+                        .anyMatch(outflow -> outflow.assigned() || onlyInOurRecords.contains(outflow.source()))) {
             throw conflict(
                     "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
                             + " right payment under another payment_id");
         }
-        boolean onlyTheId = wrong.providerRef()
+        boolean onlyIdChanges = wrong.providerRef()
                         .provider()
                         .equals(right.providerRef().provider())
                 && wrong.providerRef().account().equals(right.providerRef().account())
                 && wrong.captured().currency().equals(right.captured().currency());
-        if (!onlyTheId && books.sums().reserved() > 0) {
+        if (!onlyIdChanges && books.sums().reserved() > 0) {
             throw conflict(
                     "the payment has an open refund at the old provider or in the old currency; cancel it, or have"
                             + " operators end its review, and repeat this correction");
         }
     }
 
-    private static void recheckReviews(LockedPayment locked) {
+    private static void recheckUnsentRefundsInReview(LockedPayment locked) {
         locked.flush();
         lockRefunds(
                         locked,

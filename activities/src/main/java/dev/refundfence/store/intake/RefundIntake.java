@@ -52,8 +52,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts refunds: stores the row and reserves its amount in one transaction. A repeated request finds the stored
- * refund. Thread-safe.
+ * Accepts refunds: stores the row and reserves its amount in one transaction. A repeated request finds the stored refund. Part of a
+ * payment's balance is <em>undecided</em> while a refund awaits approval, or is only reported and not confirmed. Thread-safe.
  */
 public final class RefundIntake {
 
@@ -94,24 +94,27 @@ public final class RefundIntake {
     }
 
     /**
-     * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refusal for a
-     * dispute or for too little balance is stored as a failed refund without a reservation, unless the balance is still undecided. Idempotent, also after a
-     * {@link CommitUnknownException}.
+     * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refusal for a dispute or for too
+     * little balance is stored as a failed refund without a reservation, unless the amount may yet fit. Idempotent, also after a {@link
+     * CommitUnknownException}.
      */
     public AcceptAnswer accept(ValidRefundRequest request) {
         return accept(request, null);
     }
 
-    /** As {@link #accept(ValidRefundRequest)}. {@code operator} is the requesting operator, whom another must approve; null for a caller. */
+    /**
+     * As {@link #accept(ValidRefundRequest)}. {@code operator} asks for the refund, which a second operator must approve; null if the
+     * caller asks.
+     */
     public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
-        return recordAnswer(request, operator, storeOrReplay(request, operator));
+        return logAndRecordAnswer(request, operator, storeOrReplay(request, operator));
     }
 
     /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public AcceptAnswer refuse(ValidRefundRequest request, @Nullable String operator, Refused refusal) {
         AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
         // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
-        return recordAnswer(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
+        return logAndRecordAnswer(request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
     }
 
     /** Whether any refund is stored under this key. */
@@ -119,7 +122,7 @@ public final class RefundIntake {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private AcceptAnswer recordAnswer(ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
+    private AcceptAnswer logAndRecordAnswer(ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn(
@@ -131,8 +134,9 @@ public final class RefundIntake {
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
-        // After a refusal the caller may ask again, while somebody pays the customer another way, so the payment
-        // remembers it. A stored refusal is noted too: it may stem from an operator's request, which was not noted.
+        // After a refusal, somebody may pay the customer another way while the caller asks again. So the payment
+        // records the refusal, for the check against double payments. That includes a replayed refusal, which went
+        // unrecorded if an operator made the first request.
         if (operator == null
                 && (answer instanceof Conflict
                         || answer instanceof Refused
@@ -143,7 +147,10 @@ public final class RefundIntake {
         return answer;
     }
 
-    /** Sets {@code first_refused_at}, after which more outflows count as possible double payments. Ignores an unknown payment. */
+    /**
+     * Records when a request for this payment was first refused. From then on, money that leaves the payment may have paid that request,
+     * and is checked as a possible double payment. Ignores an unknown payment.
+     */
     public void noteRefusal(String caller, String paymentId) {
         transactions.write(sql -> noteRefusal(LockedPayment.lock(sql, caller, paymentId)));
     }
@@ -191,7 +198,7 @@ public final class RefundIntake {
                         sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
     }
 
-    /** Whether an operator requested this refund and it has not succeeded. A caller's request with the same key is noted as refused. */
+    /** Whether an operator requested this refund and it has not succeeded. A caller's request with its key gets {@link #noteRefusal}. */
     public static boolean isUnpaidOperatorRequest(RefundJobsRecord stored) {
         return stored.getRequestedBy() != null && RefundState.of(stored.getState()) != RefundState.SUCCEEDED;
     }
@@ -202,7 +209,8 @@ public final class RefundIntake {
      * @param operator the operator who uploaded it; null if the caller did
      * @param isApproved whether an approver has approved the batch, and with it each of its refunds
      * @param mayHaveRun whether its lines may have been accepted and sent before, in commits that a failover has lost
-     * @param isCancelled whether the batch is cancelled. Its lines are accepted only to be looked up, so the daily limit does not apply
+     * @param isCancelled whether the batch is cancelled. Its lines are then accepted only to ask the provider whether they were sent before
+     *     a failover, so the daily limit does not apply
      */
     public record BatchTerms(
             long id,
@@ -213,11 +221,13 @@ public final class RefundIntake {
             boolean mayHaveRun,
             boolean isCancelled) {}
 
-    /** A batch line, with what its check saw: the provider's payment, and the id of that payment's newest refund (0 if it had none). */
+    /**
+     * A batch line, with what was stored when the file was validated: the payment's id at the provider, and its newest refund's id (or 0).
+     */
     public record BatchRequest(
             ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
 
-    private record InBatch(BatchTerms terms, BatchRequest line, DailyLimits.Allowance allowance) {}
+    private record BatchContext(BatchTerms terms, BatchRequest line, DailyLimits.Allowance allowance) {}
 
     /**
      * Accepts a batch's lines in order, in the given transaction. A refusal is not stored, so that a corrected file can use the same key.
@@ -253,7 +263,7 @@ public final class RefundIntake {
             RefundJobsRecord stored = taken.get(request.key().operationKey().value());
             AcceptAnswer answer = stored != null
                     ? replay(sql, stored, request)
-                    : store(sql, payment, request, batch.operator(), new InBatch(batch, line, allowance))
+                    : store(sql, payment, request, batch.operator(), new BatchContext(batch, line, allowance))
                             .value();
             answers.add(answer);
             if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
@@ -275,7 +285,7 @@ public final class RefundIntake {
      * Why {@link #acceptAll} would now refuse a new line; null if it would not. Locks and stores nothing.
      *
      * @param payment need not be registered yet; null if the line's payment is unknown
-     * @param earlierMinor what the batch's earlier lines take of the payment
+     * @param earlierMinor the sum of the batch's earlier lines for the same payment
      */
     public @Nullable Refused checkLine(
             ValidRefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
@@ -288,7 +298,7 @@ public final class RefundIntake {
                 payment,
                 earlierMinor + request.amount().minor(),
                 () -> transactions.read(sql -> undecidedMinor(sql, payment, PaymentTables.readBooks(sql, payment))));
-        return refusal == null ? limits.checkAmountAlone(request) : lineRefusal(refusal, payment, earlierMinor);
+        return refusal == null ? limits.checkAmountAlone(request) : batchLineRefusal(refusal, payment, earlierMinor);
     }
 
     /** Whether a caller's further refunds of this sum would need an approval. The payment need not be registered yet. */
@@ -297,8 +307,10 @@ public final class RefundIntake {
                 payment, amountMinor, () -> transactions.read(sql -> PaymentTables.minorWithoutApproval(sql, payment)));
     }
 
-    /** The refusal of a batch line. Unlike {@link #balanceRefusal}, it is never replayed, so its message can name the balance. */
-    private static Refused lineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
+    /**
+     * The refusal of a batch line. Unlike {@link #balanceRefusal}, it is never stored and replayed, so its message can name the balance.
+     */
+    private static Refused batchLineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
         String message = switch (code) {
@@ -322,7 +334,7 @@ public final class RefundIntake {
         return refusal;
     }
 
-    /** What {@link #accept(ValidRefundRequest, String)} would answer now to an operator's request. Nothing is kept, logged or counted. */
+    /** What {@link #accept(ValidRefundRequest, String)} would answer now to an operator's request. Leaves no row, log line or metric. */
     public AcceptAnswer preview(ValidRefundRequest request, String operator) {
         // transactions.read rolls back, so what store writes here is discarded.
         return transactions.read(sql -> {
@@ -352,7 +364,10 @@ public final class RefundIntake {
         }
     }
 
-    /** Whether this amount takes the payment's unapproved refunds over the limit. The query is skipped if even all its refunds fit. */
+    /**
+     * Whether this amount takes the sum of the payment's refunds without approval over {@code approvalAbove}. Skips the query for that sum
+     * if even the sum of all its refunds stays within the limit.
+     */
     private boolean needsApproval(PaymentsRecord payment, long amountMinor, LongSupplier withoutApproval) {
         long room = approvalAbove.getOrDefault(payment.getCurrency(), 0L) - amountMinor;
         boolean surelyFits = payment.getPlain() && payment.getReservedMinor() + payment.getRefundedMinor() <= room;
@@ -360,8 +375,8 @@ public final class RefundIntake {
     }
 
     /**
-     * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the
-     * money that awaits an approval or is only reported.
+     * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the money
+     * that awaits an approval or is reported but not confirmed.
      */
     private static @Nullable RefusalCode refusal(PaymentsRecord row, long amountMinor, LongSupplier undecided) {
         if (Disputes.isDisputed(row)) {
@@ -382,11 +397,11 @@ public final class RefundIntake {
 
     /**
      * Whether a request that does not fit the balance may repeat one that a failover has lost. The lost refund may have been paid, and now
-     * count as an outside refund or be disputed. Refusing would tell the caller that it is unpaid, so it is accepted. The check before each
-     * send still stops a refund that does not fit.
+     * lower the balance as somebody else's refund, or its payment may be disputed since. Refusing would tell the caller that it is unpaid,
+     * so it is accepted. The check before each send still stops a refund that does not fit.
      */
     private static boolean mayBeLostRequest(
-            LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable InBatch batch) {
+            LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
         PaymentsRecord row = payment.row;
         return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
                 && ((batch != null && batch.terms().mayHaveRun())
@@ -402,7 +417,7 @@ public final class RefundIntake {
             @Nullable LockedPayment locked,
             ValidRefundRequest request,
             @Nullable String operator,
-            @Nullable InBatch batch) {
+            @Nullable BatchContext batch) {
         ProviderContract contract = locked == null ? null : contracts.apply(locked.row.getProvider());
         Refused invalid = RequestValidation.firstError(request, locked == null ? null : locked.row, contract);
         if (invalid != null) {
@@ -423,7 +438,7 @@ public final class RefundIntake {
             payment.markForRecount();
         }
         if (refusal != null && batch != null) {
-            return refuseWithoutStoring(sql, request, lineRefusal(refusal, payment.row, 0));
+            return refuseWithoutStoring(sql, request, batchLineRefusal(refusal, payment.row, 0));
         }
         if (refusal != null && !refusal.isStored()) {
             return refuseWithoutStoring(sql, request, balanceRefusal(refusal));
@@ -473,7 +488,8 @@ public final class RefundIntake {
             Holds.proposeSend(payment, row);
         }
 
-        // An operator's request counts at its approval, so that one operator cannot use up a caller's limit.
+        // An operator's request is added to the daily total only when it is approved, so that one operator alone cannot
+        // use up a caller's daily limit.
         Refused overLimit =
                 operator == null && batch == null ? limits.tryCount(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
@@ -482,7 +498,7 @@ public final class RefundIntake {
                 : TransactionResult.rollBack(overLimit);
     }
 
-    private static void joinBatch(RefundJobsRecord row, InBatch batch, boolean needsApproval) {
+    private static void joinBatch(RefundJobsRecord row, BatchContext batch, boolean needsApproval) {
         row.setBatchId(batch.terms().id());
         row.setUploadedAt(batch.terms().uploadedAt());
         row.setRequestedBy(batch.terms().operator());

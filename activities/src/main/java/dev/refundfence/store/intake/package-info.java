@@ -1,4 +1,4 @@
-/** Accepts each refund once, and cancels refunds that were never sent. */
+/** Registers payments, accepts each refund request once, and cancels refunds that were never sent. */
 @NullMarked
 package dev.refundfence.store.intake;
 

@@ -17,7 +17,10 @@ import org.jooq.DSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a payment's rows in {@code cases} (questions for operators) equal to {@link PaymentBooks#cases}, in the current transaction. */
+/**
+ * Stores a payment's <em>cases</em> (questions for operators), as {@link PaymentBooks#cases} derives them, in the current transaction. A
+ * case is <em>accepted</em> once operators have agreed to leave the money as it is. Its <em>digest</em> is a hash of the facts behind it.
+ */
 public final class Cases {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cases.class);
@@ -36,7 +39,9 @@ public final class Cases {
         return Sha256.hex(open.reason() + " " + open.refundId() + " " + open.outflowId() + " " + open.fingerprint());
     }
 
-    /** Reopens the payment's accepted cases after a won dispute, because operators may have counted on that dispute's money. */
+    /**
+     * Reopens the payment's accepted cases after a won dispute, because operators may have assumed that the chargeback paid the customer.
+     */
     static void reopenAccepted(DSLContext sql, PaymentsRecord payment) {
         sql.update(CASES)
                 .set(CASES.ACCEPTED, false)
@@ -45,8 +50,8 @@ public final class Cases {
     }
 
     /**
-     * Starts polling the selected confirmed outflows at the provider. A case's digest covers the polled outflows, so the digests are
-     * recomputed. No money has changed, so each case keeps its id, and stays accepted if it was.
+     * Starts periodic look-ups at the provider for the selected confirmed outflows (refunds and chargebacks). That changes the digests of
+     * the cases, so the stored digests are replaced. No money has changed, so each case keeps its id, and stays accepted if it was.
      */
     public static void pollOutflows(LockedPayment payment, Predicate<Outflow> which) {
         DSLContext sql = payment.sql;

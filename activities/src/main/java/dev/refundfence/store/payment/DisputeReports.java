@@ -32,7 +32,10 @@ public final class DisputeReports {
 
     private DisputeReports() {}
 
-    /** The dates of the newest webhook events of the payment's disputes, one for each stored status. A payment read changes none. */
+    /**
+     * The dates of the newest webhook events of the payment's disputes, one for each stored status. Fetching the disputes from the provider
+     * changes none of these dates.
+     */
     public static List<Instant> eventDates(DSLContext sql, PaymentsRecord payment) {
         return sql.select(DISPUTE_REPORTS.EVENT_AT)
                 .from(DISPUTE_REPORTS)
@@ -56,7 +59,7 @@ public final class DisputeReports {
             boolean fromRead,
             List<DisputeReportsRecord> earlier) {
         Money amount = dispute.amount();
-        Instant reportedAt = fromRead ? laterThanAll(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
+        Instant reportedAt = fromRead ? timeAfterAllReports(earlier, DatabaseClock.read(sql)) : dispute.reportedAt();
         var report = new DisputeReportsRecord();
         report.setAmountMinor(amount == null ? null : amount.minor());
         report.setCurrency(amount == null ? null : amount.currency());
@@ -94,12 +97,12 @@ public final class DisputeReports {
         save(sql, noPayment, dispute, false, findAll(sql, noPayment, dispute.id()));
         List<String> known = paymentIds(sql, provider, account, dispute.id());
         return known.isEmpty()
-                ? List.copyOf(fetchWithSharedLock(sql, withKnownPayment(provider, account, dispute.id()))
+                ? List.copyOf(fetchWithSharedLock(sql, reportsNamingAPayment(provider, account, dispute.id()))
                         .intoSet(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID))
                 : known;
     }
 
-    /** The reports of this dispute that were stored without a payment, completed with the payment ids of {@code named}. */
+    /** The stored reports of the dispute {@code named} that name no payment, each completed with the payment ids that {@code named} has. */
     public static List<Dispute> findWithoutPayment(DSLContext sql, String provider, String account, Dispute named) {
         return fetchWithSharedLock(sql, ofDispute(new Payment.ProviderRef(provider, account, NO_PAYMENT), named.id()))
                 .map(kept -> new Dispute(
@@ -110,11 +113,11 @@ public final class DisputeReports {
     public static List<String> paymentIds(DSLContext sql, String provider, String account, String disputeId) {
         return sql.selectDistinct(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
                 .from(DISPUTE_REPORTS)
-                .where(withKnownPayment(provider, account, disputeId))
+                .where(reportsNamingAPayment(provider, account, disputeId))
                 .fetch(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID);
     }
 
-    private static Condition withKnownPayment(String provider, String account, String disputeId) {
+    private static Condition reportsNamingAPayment(String provider, String account, String disputeId) {
         return DSL.and(
                 DISPUTE_REPORTS.PROVIDER.eq(provider),
                 DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account),
@@ -169,7 +172,9 @@ public final class DisputeReports {
         return report.getAmountMinor() == null ? null : new Money(report.getAmountMinor(), report.getCurrency());
     }
 
-    /** A dispute is open if its report "open" is newer than its reports "won" and "lost". Otherwise the deciding report counts. */
+    /**
+     * A dispute is open if its report "open" is newer than its reports "won" and "lost". Otherwise {@link #decidingReport} has the status.
+     */
     static Status currentStatus(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord open = find(reports, Status.OPEN);
         boolean isNewest = open != null
@@ -177,8 +182,8 @@ public final class DisputeReports {
         return isNewest ? Status.OPEN : status(decidingReport(reports));
     }
 
-    // The report that decides about the money. A bank may reverse a loss (Stripe's "late win"), but a win beats a loss
-    // only if it is known to be newer.
+    // The report that says who has the money: "lost" or "won", or "open" if there is neither. A bank may reverse a loss
+    // (Stripe's "late win"), but a win beats a loss only if it is known to be newer.
     static DisputeReportsRecord decidingReport(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord won = find(reports, Status.WON);
         DisputeReportsRecord lost = find(reports, Status.LOST);
@@ -189,8 +194,8 @@ public final class DisputeReports {
     }
 
     /**
-     * Whether only a read of the payment can tell the dispute's result. That is so if the result has the same date as the report "open"
-     * (Stripe dates events to the second, so either may be the later), or if less was won than was disputed.
+     * Whether we must ask the provider how the dispute ended. That is so if the result has the same date as the report "open" (Stripe dates
+     * events to the second, so either may be the later), or if less was won than was disputed.
      */
     static boolean isResultAmbiguous(List<DisputeReportsRecord> reports) {
         DisputeReportsRecord result = decidingReport(reports);
@@ -226,7 +231,7 @@ public final class DisputeReports {
     }
 
     /** Now, or just after the newest report if that is later: events are dated by the provider's clock, which may be ahead of ours. */
-    private static Instant laterThanAll(List<DisputeReportsRecord> reports, Instant now) {
+    private static Instant timeAfterAllReports(List<DisputeReportsRecord> reports, Instant now) {
         return reports.stream()
                 .map(report -> latestTime(report).plus(1, ChronoUnit.MICROS))
                 .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()));

@@ -34,9 +34,10 @@ import org.jooq.Result;
 import org.jooq.impl.DSL;
 
 /**
- * Keeps a payment in line with the reports of its disputes, in whatever order the reports and the payment arrive
- * (docs/explanation/disputes.md). An open dispute sets {@code payments.dispute_open}, and a lost one is an outflow. Runs in the current
- * transaction, which must update the holds of the payment's refunds afterwards.
+ * Applies the reports of a payment's disputes to it, in whatever order the reports and the payment arrive (docs/explanation/disputes.md).
+ * An open dispute sets {@code payments.dispute_open}. A lost one is an <em>outflow</em>: money that has left the payment, which lowers its
+ * balance. To <em>read</em> a payment is to fetch its refunds and disputes from the provider; a requested read stops sends until it is
+ * done. Runs in the current transaction, which must afterwards block or release the payment's waiting refunds ({@code Holds.update}).
  */
 public final class Disputes {
 
@@ -57,7 +58,8 @@ public final class Disputes {
         boolean isSaved = DisputeReports.save(sql, at, dispute, fromRead, earlier);
         // Look for the payment after saving, because a concurrent registration may have missed this report.
         LockedPayment payment = LockedPayment.lock(sql, at);
-        // Only the newest loss is kept, so a later registration could not see that two amounts were reported.
+        // Two losses name different amounts, but only the newest is stored. So have the payment read once it is
+        // registered.
         if (payment == null && isLossOfAnotherAmount(dispute, earlier)) {
             PaymentReads.requestOnceRegistered(sql, at);
         }
@@ -82,7 +84,8 @@ public final class Disputes {
 
     /**
      * Applies the webhook of a loss for which a newer report is stored, as when a read showed the loss first. The webhook may still be
-     * news: another amount causes a read, and a new event date may be a second loss, which counts even if operators dismissed the first.
+     * news: another amount causes a read, and a new event date may be a second loss, which lowers the balance even if operators dismissed
+     * the first.
      */
     private static boolean applyLateLossEvent(
             LockedPayment payment, Dispute event, List<DisputeReportsRecord> reports) {
@@ -105,8 +108,9 @@ public final class Disputes {
     }
 
     /**
-     * Counts a lost dispute that the caller reports. Returns whether the dispute is new or its amount has risen. If operators have
-     * dismissed the loss, a repeated report is stored as a hint against that, because the same dispute may have been lost again.
+     * Lowers the balance by a lost dispute that the caller reports. Returns whether the dispute is new or its amount has risen. If
+     * operators have dismissed the loss, a repeated report lowers the balance again, as unconfirmed: the same dispute may have been lost
+     * again.
      */
     public static boolean storeCallersLoss(LockedPayment payment, String disputeId, Money lost) {
         PaymentsRecord row = payment.row;
@@ -121,7 +125,7 @@ public final class Disputes {
                     reference, List.of(row.getProviderPaymentId()), lost, Status.LOST.toOutflowStatus());
             outflow.applyReport(loss, origin, null);
             outflow.save();
-            if (hasProvidersResult(payment.sql, row)) {
+            if (hasResultFromProviderOrFile(payment.sql, row)) {
                 Outflows.questionCallerReportedLosses(payment);
             }
             return true;
@@ -173,9 +177,12 @@ public final class Disputes {
         PaymentReads.requestForOtherNamedPayments(sql, outflow.row(), line.providerPaymentIds());
     }
 
-    /** A payment has at most two provider ids. A line also differs if it has one of the two, together with a third id. */
-    private static boolean nameDifferentPayments(List<String> providers, List<String> lines) {
-        return Collections.disjoint(providers, lines) || (providers.size() == 2 && !providers.containsAll(lines));
+    /**
+     * Compares the payment ids that the provider gave with those of a settlement line. A payment has at most two ids, so a third id means
+     * another payment, even if one id matches.
+     */
+    private static boolean nameDifferentPayments(List<String> providerIds, List<String> lineIds) {
+        return Collections.disjoint(providerIds, lineIds) || (providerIds.size() == 2 && !providerIds.containsAll(lineIds));
     }
 
     /**
@@ -207,7 +214,9 @@ public final class Disputes {
         return true;
     }
 
-    /** Moves the dispute's unproven outflow off the payment that a settlement file named, if the provider names another payment. */
+    /**
+     * Moves a chargeback that the provider had not confirmed off the payment that a settlement file named, if the provider names another.
+     */
     private static void moveOutflowOffWrongPayment(DSLContext sql, Payment.ProviderRef at, Dispute dispute) {
         OutflowsRecord row = sql.fetchOne(
                 OUTFLOWS,
@@ -253,21 +262,21 @@ public final class Disputes {
         }
         // A changed result is checked by a read, because the order of reports is uncertain: events and reads are dated
         // by different clocks, and a slow read can be older than an event that came meanwhile.
-        boolean overturns = (changed || moved)
+        boolean changesResult = (changed || moved)
                 && !earlier.isEmpty()
                 && (fromRead || !hasStatus(decidingReport(earlier), Status.OPEN));
-        // A win that frees money is checked too: it may be older than a second chargeback in a settlement file.
-        boolean freesMoney = moved && status == Status.WON;
+        // A win that raises the balance is checked too: it may be older than a second chargeback in a settlement file.
+        boolean raisesBalance = moved && status == Status.WON;
         if (status != dispute.status()
-                || overturns
-                || freesMoney
+                || changesResult
+                || raisesBalance
                 || (!fromRead && DisputeReports.isResultAmbiguous(reports))) {
             PaymentReads.request(payment);
         }
     }
 
     /** Whether the provider or a settlement file has reported a won or lost dispute of this payment. */
-    private static boolean hasProvidersResult(DSLContext sql, PaymentsRecord payment) {
+    private static boolean hasResultFromProviderOrFile(DSLContext sql, PaymentsRecord payment) {
         return DisputeReports.byDispute(sql, payment).stream().anyMatch(reports -> currentStatus(reports) == Status.WON)
                 || sql.fetchExists(
                         OUTFLOWS,
@@ -286,12 +295,12 @@ public final class Disputes {
             LockedPayment payment = Objects.requireNonNull(LockedPayment.lock(sql, at));
             updateDisputeOpen(payment);
             for (List<DisputeReportsRecord> reports : disputes) {
-                boolean freesMoney =
+                boolean raisesBalance =
                         updateOutflow(payment, reports, false) && hasStatus(decidingReport(reports), Status.WON);
-                boolean overturns = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
+                boolean changesResult = find(reports, Status.WON) != null && find(reports, Status.LOST) != null;
                 // An uncertain result stops sends until the payment is read. Any other result is read in the
                 // background.
-                if (freesMoney || overturns || DisputeReports.isResultAmbiguous(reports)) {
+                if (raisesBalance || changesResult || DisputeReports.isResultAmbiguous(reports)) {
                     PaymentReads.request(payment);
                 } else if (!hasStatus(decidingReport(reports), Status.OPEN)) {
                     PaymentReads.schedule(payment);

@@ -22,7 +22,13 @@ import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** An outflow's row, locked for one transaction after its {@link LockedPayment}. Change it, then {@link #save} it. Not thread-safe. */
+/**
+ * The row of an outflow (a refund, chargeback or transfer that took money from a payment), locked for one transaction after its {@link
+ * LockedPayment}. Change it, then {@link #save} it. Not thread-safe.
+ *
+ * <p>An outflow <em>counts</em> while it lowers the payment's balance. A <em>proof</em> is a report that we trust, such as the reply to our
+ * own call. A <em>hint</em>, such as most webhooks or a settlement file's line, must be checked by a look-up at the provider.
+ */
 public final class LockedOutflow {
 
     private static final String LOCK =
@@ -48,7 +54,9 @@ public final class LockedOutflow {
         return Objects.requireNonNull(lock(sql, "id = ?", id));
     }
 
-    /** Locks the outflow with this reference, or inserts it as one that does not count yet. Lock its expected payment first. */
+    /**
+     * Locks the outflow with this reference, or inserts it as one that does not count yet. First lock the payment that it should belong to.
+     */
     public static LockedOutflow lockOrAdd(DSLContext sql, Origin origin, Outflow.Kind kind, String reference) {
         String which = "provider = ? AND provider_account = ? AND kind = ? AND reference = ?";
         LockedOutflow known = lock(sql, which, origin.provider(), origin.account(), kind.word(), reference);
@@ -109,14 +117,15 @@ public final class LockedOutflow {
         // The server counts an inserted row as one and a changed row as two.
         boolean isNew = PlainSql.execute(payment.sql, text, values.toArray()) == 1;
         if (isNew) {
-            // A placeholder id is enough: plain books compare no outflow ids, and any other books are read again.
+            // A placeholder id is enough: the balance of a payment with only our own refunds is updated without
+            // comparing outflow ids, and for any other payment all rows are loaded again.
             row.setId(0L);
             payment.applyRefundChange(job.getId(), books -> books.with(Outflows.toOutflow(row)));
         }
         return isNew;
     }
 
-    /** For reading; changes go through the other methods. */
+    /** The outflow's row. Do not change it directly; use the other methods. */
     public OutflowsRecord row() {
         return row;
     }
@@ -144,7 +153,7 @@ public final class LockedOutflow {
             return false;
         }
         // A settlement line may have the right payment and a wrong refund id. So if the outflow moves away from the
-        // payment that a file or an operator named, that payment is read at the provider.
+        // payment that a file or an operator named, we ask the provider for that payment's refunds.
         boolean mayBeMisplaced =
                 status.proven() == null && (refutable || outflow().source().isRefutable());
         List<String> namedBefore = mayBeMisplaced ? Outflows.paymentIds(row) : List.of();
@@ -156,14 +165,14 @@ public final class LockedOutflow {
                 PaymentReads.requestForOtherNamedPayments(
                         sql, row, refutable ? report.providerPaymentIds() : List.of());
             }
-            // If the hint changes the payment or the amount that operators decided on, its "succeeded" does not confirm
-            // their decision. It is stored as "unknown", which causes a look-up.
+            // If the hint changes the payment or the amount that operators decided on, the hint's "succeeded" does not
+            // confirm their decision. The hint is stored as "unknown", which causes a look-up.
             boolean differs = !paymentKey(before).equals(paymentKey(row))
                     || !Objects.equals(stored, outflow().amount());
-            Status says = status.overruled() && differs && report.status() == Status.SUCCEEDED
+            Status hintedStatus = status.overruled() && differs && report.status() == Status.SUCCEEDED
                     ? Status.UNKNOWN
                     : report.status();
-            setStatusAfterHint(status.afterHint(says, refutable, origin.failureIsFinal(), now));
+            setStatusAfterHint(status.afterHint(hintedStatus, refutable, origin.failureIsFinal(), now));
             return true;
         }
         linkToPayment(report.providerPaymentIds(), job, true);
@@ -171,8 +180,8 @@ public final class LockedOutflow {
         if (report.amount() != null) {
             setAmount(report.amount());
         }
-        // A webhook of a success makes a refund count again that operators have dismissed. That must also hold where
-        // webhooks are proofs, although a repeated proof alone would leave the dismissal standing.
+        // If operators have dismissed a refund and a webhook then reports its success, the refund counts again. Where
+        // webhooks are proofs, a repeated proof would leave the dismissal standing, so apply it as a hint too.
         if (origin.source() == Outflow.Source.EVENT
                 && outflow().kind() == Outflow.Kind.REFUND
                 && status.overruled()
@@ -184,12 +193,12 @@ public final class LockedOutflow {
                 report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));
         // The reply to our call may be older than the stored proof. If one says "pending" and the other "succeeded",
         // only a new look-up tells which is current.
-        boolean mayBeSlow = origin.source() == Outflow.Source.SEND
+        boolean mayBeOutdated = origin.source() == Outflow.Source.SEND
                 || (origin.source() == Outflow.Source.LOOKUP && origin.grade() != Origin.Grade.LATEST_PROOF);
         boolean disagree = report.status() == Status.SUCCEEDED
                 ? status.proven() == Status.PENDING
                 : report.status() == Status.PENDING && status.proven() == Status.SUCCEEDED && status.openHint() == null;
-        if (mayBeSlow && disagree) {
+        if (mayBeOutdated && disagree) {
             requestLookUp(origin);
         }
         return true;
@@ -212,7 +221,7 @@ public final class LockedOutflow {
         boolean corrects = fromProvider && onlyFromFileOrOperator && namesPayment;
         // A report that names only one of our refunds does not move an outflow that the provider put on another
         // payment.
-        boolean staysPlaced = job != null
+        boolean staysOnItsPayment = job != null
                 && report.providerPaymentIds().isEmpty()
                 && !onlyFromFileOrOperator
                 && row.getCaller() != null
@@ -221,10 +230,10 @@ public final class LockedOutflow {
         boolean addsNoId = job == null
                 && row.getCaller() == null
                 && Outflows.paymentIds(row).containsAll(report.providerPaymentIds());
-        boolean mayPlace = fromProvider
+        boolean maySetPayment = fromProvider
                 ? providerMaySetPayment(report)
                 : !addsNoId && fileMaySetPayment(report, onlyFromFileOrOperator);
-        if (namesPayment && !staysPlaced && mayPlace) {
+        if (namesPayment && !staysOnItsPayment && maySetPayment) {
             boolean idsDecide = fromProvider
                     && job != null
                     && Outflows.namesAnotherPayment(sql, row, report, job.getCaller(), job.getPaymentId());
@@ -249,8 +258,8 @@ public final class LockedOutflow {
     }
 
     /**
-     * Whether the provider's hint may set the payment. An outflow that operators have confirmed moves only to another registered payment:
-     * they may have booked the id of that payment's refund, which must stop that payment's sends.
+     * Whether the provider's hint may change the outflow's payment. An outflow that operators have confirmed moves only to another
+     * registered payment: they may have entered the id of that other payment's refund, which must then count there and stop its sends.
      */
     private boolean providerMaySetPayment(ReportedRefund report) {
         return !row.getOverruled()
@@ -260,8 +269,8 @@ public final class LockedOutflow {
     }
 
     /**
-     * Whether a settlement line may set the payment. It never moves a counting outflow off a registered payment, and the line of a failed
-     * refund does not move one off an unregistered payment either.
+     * Whether a settlement line may change the outflow's payment. A line never moves an outflow that counts away from a registered payment.
+     * The line of a failed refund does not move such an outflow away from an unregistered payment either.
      */
     private boolean fileMaySetPayment(ReportedRefund report, boolean onlyFromFileOrOperator) {
         boolean mayMove = onlyFromFileOrOperator
@@ -313,7 +322,10 @@ public final class LockedOutflow {
         }
     }
 
-    /** Detaches the outflow from its payment, whose provider id is being corrected. A later registration of the old id gets it. */
+    /**
+     * Detaches the outflow from its payment, whose provider id is being corrected. If the old id is registered again, that payment gets the
+     * outflow.
+     */
     void detachFromPayment(String providerPaymentId) {
         if (row.getProviderPaymentId() == null) {
             row.setProviderPaymentId(providerPaymentId);
@@ -321,19 +333,20 @@ public final class LockedOutflow {
         setPayment(null);
     }
 
-    /** See {@link Outflow#isHistory}. */
+    /** Marks it as an earlier refund that the caller declared: it lowers the balance, but stops no new refund as a possible duplicate. */
     public void markAsHistory() {
         row.setSource(Outflow.Source.HISTORY.word());
     }
 
-    /** Records that this outflow, which was made outside, pays that refund. It then ceases to be {@linkplain Outflow#isHistory history}. */
+    /** Records that this outflow, which we did not send, pays {@code job}. Undoes {@link #markAsHistory}. */
     public void assignTo(RefundJobsRecord job) {
         if (outflow().isHistory()) {
             row.setSource(Outflow.Source.CALLER.word());
         }
         linkToRefund(job);
         row.setAssigned(true);
-        // A new counted_at invalidates an earlier both_owed, by which operators called the two different debts.
+        // Operators may have decided (both_owed) that the customer is owed this outflow and the refund separately. A
+        // new counted_at cancels that decision.
         row.setCountedAt(now);
     }
 
@@ -357,7 +370,7 @@ public final class LockedOutflow {
         row.setBookedAt(null);
     }
 
-    /** Records that the locked refund has succeeded as this outflow, in place of any outflow that it was booked as before. */
+    /** Records this outflow as the money by which the locked refund succeeded, in place of any outflow that was recorded so before. */
     public void bookAs(RefundJobsRecord job, Instant at) {
         boolean madeOutside = row.getJobId() == null && outflow().counts();
         linkToRefund(job);
@@ -410,7 +423,7 @@ public final class LockedOutflow {
 
     /**
      * Writes the row, updates the payment's balance and publishes the caller's event. Call it once. Returns whether a fact has changed on
-     * which the balance, a case or an operator's decision depends.
+     * which the balance, a question for operators or an operator's decision depends.
      */
     public boolean save() {
         Outflow was = Outflows.toOutflow(before);
@@ -427,11 +440,12 @@ public final class LockedOutflow {
                 || !was.fingerprint().equals(is.fingerprint())
                 || was.isReversedButContradicted() != is.isReversedButContradicted()
                 || was.status().isOverdue() != is.status().isOverdue()
-                || (isDatedEarlier(was, is)
+                || (hasEarlierCreationTime(was, is)
                         && (row.getBookedAt() == null
                                 || !Objects.requireNonNull(payment()).row.getPlain()))
                 || !Objects.equals(before.getBookedAt(), row.getBookedAt());
-        // On another payment or with another amount it is new money, which operators' earlier answers do not cover.
+        // An outflow that has moved or changed its amount is treated as a new one, so that operators' earlier decisions
+        // about it no longer apply.
         boolean isNew = moved
                 || (was.isConfirmed() && was.amount() != null && !was.amount().equals(is.amount()));
 
@@ -445,8 +459,9 @@ public final class LockedOutflow {
         if (was.counts() && !is.counts()) {
             row.setReversedAt(now);
         }
-        // A declared earlier refund that came back or changed is no longer history, so it can stop a send. For example,
-        // it comes back, the caller asks for the money again, and the provider then pays the old refund after all.
+        // An earlier refund that the caller declared stops no send. It loses that exemption once it comes back or
+        // changes. For example, it comes back, the caller asks for the money again, and the provider then pays the old
+        // refund after all.
         if (was.isHistory() && was.counts() && (!is.counts() || isNew)) {
             row.setSource(Outflow.Source.CALLER.word());
         }
@@ -487,9 +502,9 @@ public final class LockedOutflow {
         }
     }
 
-    private static boolean isDatedEarlier(Outflow was, Outflow is) {
-        Instant madeBy = is.createdNoLaterThan();
-        return madeBy != null && is.isConfirmed() && !was.leftBefore(madeBy.plusNanos(1));
+    private static boolean hasEarlierCreationTime(Outflow was, Outflow is) {
+        Instant createdBy = is.createdNoLaterThan();
+        return createdBy != null && is.isConfirmed() && !was.leftBefore(createdBy.plusNanos(1));
     }
 
     private void keepEarliestCreationTime(@Nullable Instant time) {

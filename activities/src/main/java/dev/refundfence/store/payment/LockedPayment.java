@@ -32,8 +32,11 @@ import org.jooq.exception.DataAccessException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment, locked for one transaction. Every transaction that can move or stop money takes this lock first, decides on the payment's
- * {@link PaymentBooks}, and leaves the balance and the cases to {@link #flush}, which runs before the commit. Not thread-safe.
+ * A payment, locked for one transaction. Every transaction that can move or stop money takes this lock first, and decides from the
+ * payment's <em>books</em>: its refunds and its outflows (all money that has left it). Before the commit, {@link #flush} stores the
+ * resulting balance and <em>cases</em> (questions for operators). Not thread-safe.
+ *
+ * <p>A payment is <em>plain</em> if only the caller's own refunds have taken money from it, each as it was sent, and it has no case.
  *
  * <p>A transaction waits only for its first lock, so two transactions cannot deadlock. For example, a webhook moves a refund from one
  * payment to another, and the second payment is busy. The transaction then starts again, and locks both in the order of their ids.
@@ -88,11 +91,11 @@ public final class LockedPayment {
                 return held;
             }
         }
-        Supplier<List<Payment.ProviderRef>> wanted = () -> Stream.ofNullable(PaymentTables.find(sql, caller, paymentId))
+        Supplier<List<Payment.ProviderRef>> lockOnRestart = () -> Stream.ofNullable(PaymentTables.find(sql, caller, paymentId))
                 .map(PaymentTables::providerRef)
                 .toList();
         List<LockedPayment> found =
-                lock(sql, "payments WHERE caller = ? AND payment_id = ?", List.of(caller, paymentId), wanted);
+                lock(sql, "payments WHERE caller = ? AND payment_id = ?", List.of(caller, paymentId), lockOnRestart);
         return found.isEmpty() ? null : found.getFirst();
     }
 
@@ -143,7 +146,7 @@ public final class LockedPayment {
     }
 
     private static List<LockedPayment> lock(
-            DSLContext sql, String from, List<String> values, Supplier<List<Payment.ProviderRef>> wanted) {
+            DSLContext sql, String from, List<String> values, Supplier<List<Payment.ProviderRef>> lockOnRestart) {
         boolean mayWait = noteLockAndMayWait(sql);
         try {
             return PlainSql.list(
@@ -156,7 +159,7 @@ public final class LockedPayment {
                 throw e;
             }
             // All payments of one transaction belong to the same provider account.
-            List<Payment.ProviderRef> all = Stream.concat(wanted.get().stream(), Locks.of(sql).held.keySet().stream())
+            List<Payment.ProviderRef> all = Stream.concat(lockOnRestart.get().stream(), Locks.of(sql).held.keySet().stream())
                     .toList();
             List<String> ids =
                     all.stream().map(Payment.ProviderRef::providerPaymentId).toList();
@@ -179,7 +182,7 @@ public final class LockedPayment {
     }
 
     /**
-     * Stores a new payment, and applies the outflows, disputes and read requests that were reported before its registration. Throws
+     * Stores a new payment, and applies what the provider reported about it before its registration, such as refunds and disputes. Throws
      * {@link DuplicateKeyException} if the caller's id or the provider's id of the payment is registered already.
      */
     public static StoredPayment insert(DSLContext sql, Payment payment) {
@@ -265,7 +268,7 @@ public final class LockedPayment {
             }
             row.setDisputeOpen(false);
             row.setIdCorrectedAt(DatabaseClock.read(sql));
-            // A read of the old id may be under way, and must not allow a send.
+            // We may be fetching the old id's refunds from the provider right now. That answer must not allow a send.
             PaymentReads.invalidateRunningReads(this);
             Locks.of(sql).held.remove(providerRef());
             Locks.of(sql).held.put(payment.providerRef(), this);
@@ -288,7 +291,7 @@ public final class LockedPayment {
         return PaymentTables.providerRef(row);
     }
 
-    /** The origin of a report from this payment's account. */
+    /** Describes a report as coming from this payment's provider and merchant account. */
     public Origin origin(Outflow.Source source, Origin.Grade grade, boolean failureIsFinal) {
         return new Origin(row.getProvider(), row.getProviderAccount(), source, grade, failureIsFinal);
     }
@@ -317,7 +320,7 @@ public final class LockedPayment {
         return row.getPlain() && !needsRecount;
     }
 
-    /** Saves the queries of {@link #books} when the query that locked a refund has shown that the books need no other row. */
+    /** Caches books that hold only this refund, so that {@link #books} needs no query. Use it only if the books need no other row. */
     public void preloadOnlyRefund(PaymentBooks.Refund stored) {
         if (books == null && canUseSummedBooks()) {
             books = PaymentTables.summedBooks(row, List.of(stored), List.of());
@@ -366,15 +369,15 @@ public final class LockedPayment {
                 sql, caller, pending.stream().map(payment -> payment.row).toList());
         for (LockedPayment payment : pending) {
             PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
-            // A plain payment has no stored case, so the cases need storing only if a new one has appeared.
+            // A plain payment has no stored case, so its cases need storing only if a new one has appeared.
             if (!payment.row.getPlain() || !books.cases().isEmpty()) {
                 Cases.synchronize(sql, payment.row, books.cases());
             }
-            payment.applyRecount(books);
+            payment.storeRecountedBalance(books);
         }
     }
 
-    private void applyRecount(PaymentBooks all) {
+    private void storeRecountedBalance(PaymentBooks all) {
         PaymentTables.setBalance(row, all);
         needsRecount = false;
         books = row.getPlain() ? null : all;
@@ -385,7 +388,7 @@ public final class LockedPayment {
         if (needsRecount) {
             PaymentBooks all = books();
             Cases.synchronize(sql, row, all.cases());
-            applyRecount(all);
+            storeRecountedBalance(all);
         }
         PaymentReads.pollWhileDisputed(this);
         if (row.touched()) {

@@ -26,10 +26,15 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and converts rows of {@code outflows}, in the current transaction. Changes go through {@link LockedOutflow}. */
+/**
+ * Finds, converts and adds rows of {@code outflows}, in the current transaction. An outflow is money that went from a payment back to its
+ * customer, such as a refund or a chargeback. It <em>counts</em> while it lowers the payment's refundable balance. An <em>unexplained</em>
+ * outflow is an amount that the provider reports as gone, without naming a refund or dispute. To <em>read</em> a payment is to fetch its
+ * refunds and disputes from the provider. Rows are changed through {@link LockedOutflow}.
+ */
 public final class Outflows {
 
-    /** Joins {@code refund_jobs} with the outflow that it is booked as, even if that was returned later. */
+    /** Joins a refund in {@code refund_jobs} with the outflow that was recorded as paying it, even if that money came back later. */
     public static final Condition IS_BOOKING = OUTFLOWS.CALLER
             .eq(REFUND_JOBS.CALLER)
             .and(OUTFLOWS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
@@ -60,7 +65,7 @@ public final class Outflows {
 
     /**
      * The account's newest confirmed refund that we did not send, if it was confirmed at or after {@code since}; else null. An outflow that
-     * was later assigned to one of our refunds is included. An earlier refund that the caller declared as history is not.
+     * was later assigned to one of our refunds is included. An earlier refund that the caller declared when registering the payment is not.
      */
     public static @Nullable OutflowsRecord newestFromOutside(
             DSLContext sql, String provider, String account, Instant since) {
@@ -87,7 +92,7 @@ public final class Outflows {
                 .fetchOneInto(OUTFLOWS);
     }
 
-    /** Whether the outflow's link to its refund rests on the provider or on operators, and not only on a settlement file. */
+    /** Whether we can rely on the outflow's {@code job_id}: the provider or operators back it, and not only an unchecked report. */
     public static boolean isLinkTrusted(OutflowsRecord row) {
         return row.getProven() != null
                 || row.getBookedAt() != null
@@ -97,16 +102,16 @@ public final class Outflows {
 
     /** Whether the report names a registered payment of the outflow's account other than this one. */
     static boolean namesAnotherPayment(
-            DSLContext sql, OutflowsRecord row, ReportedRefund told, String caller, String paymentId) {
+            DSLContext sql, OutflowsRecord row, ReportedRefund report, String caller, String paymentId) {
         return sql.fetchExists(
                 PAYMENTS,
                 PAYMENTS.PROVIDER.eq(row.getProvider()),
                 PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
-                PAYMENTS.PROVIDER_PAYMENT_ID.in(told.providerPaymentIds()),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(report.providerPaymentIds()),
                 PaymentTables.isPayment(caller, paymentId).not());
     }
 
-    /** Since when the payment has an unexplained amount, which may be this outside refund before its id was known; null if it has none. */
+    /** For a refund that we did not send: since when its payment has an unexplained amount, which may be that refund. Null if none. */
     static @Nullable Instant unexplainedSince(DSLContext sql, OutflowsRecord row) {
         return row.getJobId() != null || row.getCaller() == null
                 ? null
@@ -118,7 +123,9 @@ public final class Outflows {
                                 .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
     }
 
-    /** Whether a settlement line has only one of the payment's ids. It may be registered under the other, which a look-up shows. */
+    /**
+     * Whether a settlement line has only one of the two ids that a provider may have for a payment. It may be registered under the other.
+     */
     static boolean mayLackAnId(Outflow.Source source, List<String> providerPaymentIds) {
         return source == Outflow.Source.SETTLEMENT && providerPaymentIds.size() == 1;
     }
@@ -130,7 +137,7 @@ public final class Outflows {
     }
 
     public static Outflow toOutflow(OutflowsRecord row) {
-        OutflowStatus.OpenHint doubt = row.getHint() == null
+        OutflowStatus.OpenHint hint = row.getHint() == null
                 ? null
                 : new OutflowStatus.OpenHint(
                         Status.of(row.getHint()),
@@ -149,7 +156,7 @@ public final class Outflows {
                         Worded.parse(Outflow.State.class, row.getState()),
                         row.getProven() == null ? null : Status.of(row.getProven()),
                         row.getOverruled(),
-                        doubt),
+                        hint),
                 Worded.parse(Outflow.Source.class, row.getSource()),
                 row.getWatched(),
                 row.getCreatedNoLaterThan(),
@@ -158,17 +165,17 @@ public final class Outflows {
     }
 
     static void setStatus(OutflowsRecord row, OutflowStatus status) {
-        OutflowStatus.OpenHint doubt = status.openHint();
+        OutflowStatus.OpenHint hint = status.openHint();
         row.setState(status.state().word());
         row.setProven(status.proven() == null ? null : status.proven().word());
         row.setOverruled(status.overruled());
         row.setWatched(row.getWatched() || status.overruled());
-        row.setHint(doubt == null ? null : doubt.reportedStatus().word());
-        row.setHintRefutable(doubt != null && doubt.refutable());
-        row.setHintedAt(doubt == null ? null : doubt.since());
-        row.setDenials(doubt == null ? 0 : doubt.denials());
+        row.setHint(hint == null ? null : hint.reportedStatus().word());
+        row.setHintRefutable(hint != null && hint.refutable());
+        row.setHintedAt(hint == null ? null : hint.since());
+        row.setDenials(hint == null ? 0 : hint.denials());
 
-        row.setOverdue(doubt != null && doubt.overdue());
+        row.setOverdue(hint != null && hint.overdue());
     }
 
     /** Clears {@code booked_at} on the outflows of this refund, which must be locked. */
@@ -181,8 +188,8 @@ public final class Outflows {
     }
 
     /**
-     * Questions the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then so does the
-     * provider. That may be one dispute or two. No look-up can tell, so it ends as a case for operators.
+     * Marks as contradicted the lost disputes that only the caller has reported. For example, the caller reports a loss of 40.00, and then
+     * so does the provider. That may be one dispute or two. The provider cannot tell us, so operators end up being asked.
      */
     public static void questionCallerReportedLosses(LockedPayment payment) {
         for (Outflow loss : payment.books().outflows()) {
@@ -196,29 +203,29 @@ public final class Outflows {
     }
 
     /**
-     * Applies a report that money has left the payment without a refund's id. For example, a refunded total of 50.00 against our 30.00
-     * counts 20.00 as an unexplained outflow. If the total has no new money, a read of the payment is requested instead. Returns false if
-     * the total was known, in which case at most a background read is scheduled.
+     * Applies a report that money has left the payment, which names no refund. For example, the provider's refunded total is 50.00 and our
+     * records have 30.00, so 20.00 become an unexplained outflow. If nothing is unexplained, sends stop until the payment is read. Returns
+     * false if the total only repeats what we know, which causes at most a background read.
      */
     public static boolean applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
         Money total = hint.refunded();
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
-            if (isKnownTotal(locked, total.minor())) {
+            if (onlyRepeatsKnownRefunds(locked, total.minor())) {
                 return false;
             }
             unexplained = new Money(
                     Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
         }
-        // The total has no new money, but it may hide a returned refund: alone if it is lower, or offset by a new
-        // refund.
+        // Our records cover the provider's total, but a refund may have come back: the total is then lower than ours,
+        // or a new refund has made up the difference. Only a read can tell.
         if (unexplained != null && unexplained.minor() == 0) {
             PaymentReads.request(locked);
             return true;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
-        countUnexplained(
+        recordUnexplainedOutflow(
                 locked, hint.disputeId() == null ? origin : origin.with(Outflow.Source.BANK), reference, unexplained);
         return true;
     }
@@ -227,7 +234,7 @@ public final class Outflows {
      * Whether a refunded total only repeats refunds that the provider has confirmed. For example, 500 refunds of one payment cause 500
      * webhooks, most with an outdated total. An outdated total schedules a background read, but must not stop the payment's other sends.
      */
-    private static boolean isKnownTotal(LockedPayment locked, long totalMinor) {
+    private static boolean onlyRepeatsKnownRefunds(LockedPayment locked, long totalMinor) {
         PaymentsRecord payment = locked.row;
         if (totalMinor == 0) {
             return false;
@@ -247,9 +254,9 @@ public final class Outflows {
     }
 
     /**
-     * Compares our records with the refunded total in the reply that accepts a refund. For example, we have refunded 10.00 and now 30.00,
-     * and the total is 70.00. The other 30.00 were unknown to the checks before the send and may have paid the same debt, so a case opens
-     * at once.
+     * Checks the payment's refunded total in the provider's reply to our send. For example, we refunded 10.00 earlier and have just sent
+     * 30.00, but the provider's total is 70.00. Somebody else has refunded 30.00, which our checks before the send did not see. The
+     * customer may have been paid twice for the same thing, so operators are asked at once.
      */
     public static void compareTotal(LockedPayment payment, Origin origin, Money total) {
         if (payment.books().hasUndecidedExcess(total)) {
@@ -272,7 +279,7 @@ public final class Outflows {
         LockedPayment payment =
                 LockedPayment.lock(sql, new Payment.ProviderRef(origin.provider(), origin.account(), id));
         if (payment != null && !isUncapturedRemainder(event.amount(), payment.row)) {
-            countUnexplained(payment, origin, reference, null);
+            recordUnexplainedOutflow(payment, origin, reference, null);
         } else if (payment == null && event.wasAuthorised()) {
             LockedOutflow orphan = LockedOutflow.lockOrAdd(sql, origin, Outflow.Kind.UNEXPLAINED, reference);
             orphan.applyReport(
@@ -281,7 +288,7 @@ public final class Outflows {
         }
     }
 
-    /** Reverses the outflow that {@link #countUncollected} has counted, even if operators have confirmed it meanwhile. */
+    /** Reverses the outflow that {@link #countUncollected} has added, even if operators have confirmed it meanwhile. */
     public static void reverseUncollected(
             DSLContext sql, String provider, String account, WebhookMessage.Collected event) {
         String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
@@ -303,7 +310,7 @@ public final class Outflows {
                 && uncollected.minor() != payment.getCapturedMinor();
     }
 
-    private static void countUnexplained(
+    private static void recordUnexplainedOutflow(
             LockedPayment payment, Origin origin, String reference, @Nullable Money unexplained) {
         LockedOutflow outflow = LockedOutflow.lockOrAdd(payment.sql, origin, Outflow.Kind.UNEXPLAINED, reference);
         Outflow was = outflow.outflow();
@@ -313,7 +320,8 @@ public final class Outflows {
                 || (was.amount() != null && was.amount().minor() < unexplained.minor())) {
             outflow.setAmount(unexplained);
         }
-        // All hints with this reference share one row, so a dismissal of an earlier hint must not apply to this one.
+        // All reports with this reference share one row. If operators dismissed an earlier report, this one must still
+        // count.
         OutflowStatus status = was.counts() ? was.status() : OutflowStatus.NONE;
         outflow.setStatusAfterHint(status.afterHint(Status.UNKNOWN, false, true, outflow.now()));
         outflow.save();

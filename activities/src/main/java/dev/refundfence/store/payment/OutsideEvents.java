@@ -12,14 +12,14 @@ final class OutsideEvents {
 
     private OutsideEvents() {}
 
-    /** {@code moved}: whether {@code before} and {@code after} belong to different payments. */
+    /** Publishes the events that a change of an outflow's row calls for. {@code moved}: whether it has moved to another payment. */
     static void publish(DSLContext sql, OutflowsRecord before, OutflowsRecord after, boolean moved, Instant now) {
         if (Outflows.toOutflow(after).isHistory()) {
             // The caller declared this earlier refund itself, so it needs no event.
             return;
         }
-        boolean wasOutside = isPublished(before);
-        boolean isOutside = isPublished(after);
+        boolean wasOutside = isAnnouncedAsOutsideMoney(before);
+        boolean isOutside = isAnnouncedAsOutsideMoney(after);
         if (wasOutside && (!isOutside || moved)) {
             OutboxWriter.publish(sql, "outside.reversed", before, Outflow.State.REVERSED, now);
         }
@@ -33,7 +33,7 @@ final class OutsideEvents {
     }
 
     /** A provider's refund that pays one of the caller's refunds is left out, because that refund has its own events. */
-    private static boolean isPublished(OutflowsRecord row) {
+    private static boolean isAnnouncedAsOutsideMoney(OutflowsRecord row) {
         Outflow outflow = Outflows.toOutflow(row);
         return row.getCaller() != null
                 && outflow.isConfirmed()

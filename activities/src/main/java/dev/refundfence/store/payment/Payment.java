@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A caller's captured payment, as it is registered now.
  *
- * @param caller the caller
- * @param paymentId the caller's own id; same form as an operation key
+ * @param caller the service that registered it, such as a web shop
+ * @param paymentId the caller's own id of the payment; the same characters are allowed as in a refund's operation key
  * @param providerRef the payment's identity at its provider
- * @param captured how much; more than zero, at most {@link Money#MAX_MINOR}
+ * @param captured the amount taken from the customer; more than zero, at most {@link Money#MAX_MINOR}
  */
 public record Payment(Caller caller, String paymentId, ProviderRef providerRef, Money captured) {
 

@@ -27,11 +27,12 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Schedules reads of a payment at its provider, other than the read before a send (docs/explanation/outflows.md).
+ * Schedules <em>reads</em>: calls that fetch a payment's refunds and disputes from its provider (docs/explanation/outflows.md). The read
+ * before each send is not scheduled here.
  *
- * <p>For example, a webhook says that 10.00 of a payment is refunded, and our records have 30.00, so a refund may have come back.
- * {@link #request} then makes a read due and stops the payment's sends. It also raises the payment's read version, so that a read which
- * began before the webhook does not count.
+ * <p>For example, a webhook gives a payment's refunded total as 10.00, and our records have 30.00, so a refund may have come back. {@link
+ * #request} then makes a read due and stops the payment's sends. It also raises the payment's read version, so that a read which began
+ * before the webhook cannot let the sends resume.
  *
  * <p>The static methods run in the current transaction. The others are thread-safe, also across processes.
  */
@@ -47,7 +48,7 @@ public final class PaymentReads {
         this.lease = lease;
     }
 
-    /** Makes a read due and stops the payment's sends, until a read explains the payment or operators accept its case. */
+    /** Makes a read due and stops the payment's sends, until a read accounts for all its money or operators let them resume. */
     public static void request(LockedPayment payment) {
         insertRequest(payment.sql, payment.providerRef());
         invalidateRunningReads(payment);
@@ -62,7 +63,10 @@ public final class PaymentReads {
         Optional.ofNullable(LockedPayment.lock(sql, at)).ifPresent(PaymentReads::request);
     }
 
-    /** Requests a read of each payment with these ids that does not have the outflow: reports disagree, and it can count on only one. */
+    /**
+     * Requests a read of each payment with these ids, except the one on which the refund or chargeback {@code row} is stored. Reports
+     * disagree about which payment lost that money, and only the stored one's balance is lowered.
+     */
     static void requestForOtherNamedPayments(DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds) {
         List<LockedPayment> named =
                 LockedPayment.lock(sql, row.getProvider(), row.getProviderAccount(), providerPaymentIds);
@@ -98,7 +102,7 @@ public final class PaymentReads {
         payment.row.setReadDueAt(payment.lockedAt);
     }
 
-    /** Raises the read version, so that reads which have already begun no longer count. */
+    /** Raises the read version, so that reads which have already begun cannot allow a send. */
     static void invalidateRunningReads(LockedPayment payment) {
         payment.row.setReadVersion(payment.row.getReadVersion() + 1);
     }
@@ -139,7 +143,9 @@ public final class PaymentReads {
     /** A read that is under way. {@code version} and {@code leaseUntil} are the payment's read version and due time as the claim left them. */
     public record Claim(Payment payment, long version, Instant leaseUntil) {}
 
-    /** Claims a due read. Empty if it is no longer due, or if the provider cannot be read; an open request then becomes a case at once. */
+    /**
+     * Claims a due read. Empty if it is no longer due, or if the provider cannot be read; an open request then goes to operators at once.
+     */
     public Optional<Claim> claim(String caller, String paymentId, ProviderContract contract) {
         return transactions.write(sql -> {
             LockedPayment payment = LockedPayment.lockExisting(sql, caller, paymentId);
@@ -148,8 +154,8 @@ public final class PaymentReads {
             if (row.getReadDueAt() == null || row.getReadDueAt().isAfter(now)) {
                 return Optional.empty();
             }
-            // A provider that only lists refunds is read for an open request, but not to poll a dispute, which it
-            // cannot show.
+            // A provider that only lists refunds cannot show disputes. So it is read for an open request, but not to
+            // poll a dispute.
             if (!contract.capabilities().readsPayment()
                     && (!contract.showsOutflows() || requestState(sql, row) == PaymentBooks.ReadState.NOT_NEEDED)) {
                 row.setReadDueAt(null);
@@ -171,7 +177,7 @@ public final class PaymentReads {
             }
             if (read instanceof PaymentRead.Described shown
                     && shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
-                countUnlisted(payment, shown.hint());
+                recordUnlistedAmount(payment, shown.hint());
             } else if (read instanceof PaymentRead.Described && payment.row.getReadVersion() == claim.version()) {
                 endRequest(payment);
             }
@@ -192,8 +198,8 @@ public final class PaymentReads {
         });
     }
 
-    /** Counts the part of the provider's refunded total that neither our records nor the provider's list of refunds explain. */
-    private static void countUnlisted(LockedPayment payment, @Nullable PaymentHint seen) {
+    /** Lowers the balance by the part of the provider's refunded total that neither our records nor its list of refunds explain. */
+    private static void recordUnlistedAmount(LockedPayment payment, @Nullable PaymentHint seen) {
         if (seen != null && payment.books().hasUndecidedExcess(seen.refunded())) {
             Outflows.applyPaymentHint(payment, payment.origin(Outflow.Source.LOOKUP, Origin.Grade.HINT, true), seen);
         }
@@ -217,15 +223,16 @@ public final class PaymentReads {
                     Collections.max(List.of(limits.polling().getFirst(), Collections.min(List.of(waited, longest)))),
                     read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
         }
-        // A provider without idempotency keys sends no webhook for a send that arrives late, or for a dashboard refund
-        // that duplicates a transfer. So read when the send can no longer arrive, and then at growing intervals.
+        // At a provider without idempotency keys, no webhook tells us of a second payout: a send that is executed after
+        // we gave it up, or a dashboard refund for what a bank transfer has paid. So read once the send can no longer
+        // arrive, and then at growing intervals.
         Instant since = contract.looksUpByDifference() ? lastUnpaidSendOrTransfer(payment) : null;
         return since == null || now.isAfter(since.plus(limits.pendingFor()))
                 ? null
                 : Collections.max(List.of(contract.sendVisibleWithin(), Duration.between(since, now)));
     }
 
-    /** When a refund whose send may have been executed last ended unpaid, or a transfer was last confirmed; null if never. */
+    /** The latest time at which a bank transfer was confirmed, or a refund ended unpaid although its send may yet be executed; or null. */
     private static @Nullable Instant lastUnpaidSendOrTransfer(LockedPayment payment) {
         PaymentBooks books = payment.allBooks();
         Stream<Instant> sends = payment

@@ -33,10 +33,13 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a payment's rows as {@link PaymentBooks}, in the current transaction. Changes go through {@link LockedPayment}. */
+/**
+ * Loads a payment's <em>books</em> (its refunds, and all money that has left it) from their tables, in the current transaction. Changes go
+ * through {@link LockedPayment}.
+ */
 public final class PaymentTables {
 
-    /** Selects the approved proposals to send a refund. */
+    /** Selects the rows in which an operator has approved that a refund is sent. */
     public static final Condition IS_APPROVED_SEND =
             REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_WORD).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
 
@@ -184,8 +187,9 @@ public final class PaymentTables {
     }
 
     /**
-     * The books of a locked, {@linkplain PaymentBooks#isPlain plain} payment. Reads only the refunds whose column {@code summed} is false,
-     * and the refund with this id. The amounts of all other refunds are taken from the payment's stored balance.
+     * The books of a locked payment from which only the caller's own refunds have taken money ({@link PaymentBooks#isPlain}). Loads only
+     * the refunds whose column {@code summed} is false, and the refund with this id. The others are known only as sums, from the stored
+     * balance.
      */
     static PaymentBooks summedBooks(DSLContext sql, PaymentsRecord payment, @Nullable Long refundId) {
         var read = sql.select(REFUND_COLUMNS)
@@ -207,7 +211,7 @@ public final class PaymentTables {
         return summedBooks(payment, refunds, outflows);
     }
 
-    // No suspect_answers are read: they are about money that may have paid a debt twice, and a plain payment has none.
+    // Skips suspect_answers, the operators' decisions on possible double payments, because such a payment has none.
     static PaymentBooks summedBooks(PaymentsRecord payment, List<PaymentBooks.Refund> refunds, List<Outflow> outflows) {
         return readBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
@@ -265,7 +269,7 @@ public final class PaymentTables {
                                 PaymentReads.requestState(sql, payment))));
     }
 
-    /** The amount that the caller was last told the provider has paid for this refund, even if it came back since; null if none. */
+    /** What the provider paid for this refund, as we last reported it to the caller, even if it came back since; null if none. */
     public static @Nullable Money movedAmount(Record job) {
         Long minor = job.get(REFUND_JOBS.MOVED_MINOR);
         return minor == null
@@ -289,8 +293,8 @@ public final class PaymentTables {
     public static PaymentBooks.Refund toRefund(
             Record row,
             @Nullable Long newestShown,
-            boolean turnedAway,
-            boolean tookTurn,
+            boolean noSendExecuted,
+            boolean wasSentWithoutKey,
             @Nullable Instant lastUnansweredAt) {
         RefundState state = RefundState.of(row.get(REFUND_JOBS.STATE));
         long amountMinor = row.get(REFUND_JOBS.AMOUNT_MINOR);
@@ -304,8 +308,8 @@ public final class PaymentTables {
                 state,
                 row.get(REFUND_JOBS.REQUESTED_BY) != null,
                 row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
-                turnedAway,
-                tookTurn,
+                noSendExecuted,
+                wasSentWithoutKey,
                 lastUnansweredAt,
                 row.get(REFUND_JOBS.REFUSED),
                 row.get(REFUND_JOBS.ENDED_UNPAID),

@@ -26,7 +26,7 @@ public final class Payments implements KnownPayments {
      * @param payment what was captured
      * @param reservedMinor reserved for open refunds
      * @param refundedMinor refunded and not returned
-     * @param outsideMinor all other outflows that count; see {@link PaymentBooks#sums}
+     * @param outsideMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
      * @param excessMinor by how much the sum of these three exceeds the captured amount
      * @param disputed as {@link Disputes#isDisputed}; if true, the payment accepts no refund
      */
@@ -68,7 +68,7 @@ public final class Payments implements KnownPayments {
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
-    /** The payment's newest outflows that are not explained by one of the caller's refunds. Empty if the caller has no such payment. */
+    /** The newest money that left the payment other than by the caller's refunds, such as chargebacks. Empty for an unknown payment. */
     public List<PaymentBooks.OutflowEntry> outsideMoney(Caller caller, String paymentId, int limit) {
         return transactions.read(sql -> {
             PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);

@@ -1,4 +1,4 @@
-/** Keeps each payment's balance, outflows, disputes and cases, under the payment's row lock. */
+/** Keeps each payment's balance, the money that has left it, its disputes and its questions for operators, under the payment's row lock. */
 @NullMarked
 package dev.refundfence.store.payment;
 
