@@ -26,8 +26,8 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * The batch endpoints that the callers' API and the operator API share. A caller finds only its own batches. Ids and
- * query parameters are passed in as unvalidated text, and every refusal is a {@link ProblemException}. Thread-safe.
+ * The endpoints for batches (uploaded files of refunds) that the callers' API and the operator API share. A caller finds only its own
+ * batches. Ids and query parameters are passed in as unvalidated text, and every refusal is a {@link ProblemException}. Thread-safe.
  */
 @Component
 public final class BatchApi {
@@ -49,7 +49,7 @@ public final class BatchApi {
             throws IOException {
         try {
             BatchUploads.Uploaded uploaded = files.upload(caller, actor.operator(), name == null ? "" : name, bytes);
-            BatchResponse batch = describe(actor, uploaded.batch());
+            BatchResponse batch = toResponse(actor, uploaded.batch());
             String list = actor.operator() == null ? "/v1/batches/" : "/operator/v1/batches/";
             return uploaded.isNew() ? Created.at(list + batch.id()).body(batch) : ResponseEntity.ok(batch);
         } catch (RefusedFileException refused) {
@@ -58,7 +58,7 @@ public final class BatchApi {
     }
 
     public BatchResponse show(Actor actor, String id) {
-        return describe(actor, find(actor, id));
+        return toResponse(actor, findVisibleOrThrow(actor, id));
     }
 
     public BatchPage list(Actor actor, @Nullable String limit, @Nullable String cursor) {
@@ -76,7 +76,7 @@ public final class BatchApi {
             Actor actor, String id, @Nullable String verdict, @Nullable String limit, @Nullable String cursor) {
         int size = parseLimit(limit);
         List<LineResult> page = reports.lines(
-                find(actor, id).id(),
+                findVisibleOrThrow(actor, id).id(),
                 verdict == null ? null : parseVerdict(verdict),
                 cursor == null ? 0 : parseCursor(cursor),
                 size);
@@ -86,24 +86,24 @@ public final class BatchApi {
     }
 
     public BatchResponse start(Actor actor, String id, String digest) {
-        return describe(actor, batches.start(parseId(id), actor, digest));
+        return toResponse(actor, batches.start(parseId(id), actor, digest));
     }
 
     public BatchResponse pause(Actor actor, String id, @Nullable String reason) {
-        return describe(actor, batches.pause(parseId(id), actor, reason));
+        return toResponse(actor, batches.pause(parseId(id), actor, reason));
     }
 
     public BatchResponse resume(Actor actor, String id) {
-        return describe(actor, batches.resume(parseId(id), actor));
+        return toResponse(actor, batches.resume(parseId(id), actor));
     }
 
     public BatchResponse cancel(Actor actor, String id, @Nullable String reason) {
-        return describe(actor, batches.cancel(parseId(id), actor, reason));
+        return toResponse(actor, batches.cancel(parseId(id), actor, reason));
     }
 
-    /** Streams the result file. A failure after its first bytes cuts the connection. */
+    /** Streams the uploaded lines with their outcomes as CSV. A later failure cuts the connection, so that no part looks complete. */
     public void sendResult(Actor actor, String id, HttpServletResponse response) throws IOException {
-        Batch batch = find(actor, id);
+        Batch batch = findVisibleOrThrow(actor, id);
         if (!BatchFileService.hasResult(batch)) {
             throw new ProblemException(
                     BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
@@ -111,22 +111,22 @@ public final class BatchApi {
         CsvDownload.send(response, "batch-" + batch.id() + ".result.csv", bytes -> files.writeResult(batch, bytes));
     }
 
-    private Batch find(Actor actor, String id) {
+    private Batch findVisibleOrThrow(Actor actor, String id) {
         return batches.find(parseId(id))
                 .filter(batch -> actor.operator() != null || batch.caller().equals(actor.caller()))
                 .orElseThrow(() -> notFound(id));
     }
 
-    private BatchResponse describe(Actor actor, Batches.Answer answer) {
+    private BatchResponse toResponse(Actor actor, Batches.Answer answer) {
         return switch (answer) {
-            case Batches.Answer.Done done -> describe(actor, done.batch());
+            case Batches.Answer.Done done -> toResponse(actor, done.batch());
             case Batches.Answer.Refused refused ->
-                throw new ProblemException(code(refused.reason()), refused.message());
+                throw new ProblemException(problemCode(refused.reason()), refused.message());
         };
     }
 
-    private BatchResponse describe(Actor actor, Batch found) {
-        // The state is read together with the counts, so that a batch that has ended shows no waiting line.
+    private BatchResponse toResponse(Actor actor, Batch found) {
+        // Re-read the batch together with its line counts, so that the response never shows an ended batch with waiting lines.
         BatchReports.Progress progress = reports.progress(found.id());
         Batch batch = progress.batch();
         return BatchResponse.of(
@@ -136,8 +136,8 @@ public final class BatchApi {
                 BatchProgress.of(progress));
     }
 
-    private static ProblemCode code(Batches.RefusalReason obstacle) {
-        return switch (obstacle) {
+    private static ProblemCode problemCode(Batches.RefusalReason reason) {
+        return switch (reason) {
             case NOT_FOUND -> RequestProblem.NOT_FOUND;
             case NOT_ALLOWED, AUTHOR_REMOVED -> BatchProblem.NOT_ALLOWED;
             case OWN_BATCH -> BatchProblem.OWN_BATCH;
@@ -164,14 +164,14 @@ public final class BatchApi {
         }
         int size = limit.matches("\\d{1,9}") ? Integer.parseInt(limit) : 0;
         if (size < 1 || size > MAX_PAGE_SIZE) {
-            throw invalid("limit must be from 1 to " + MAX_PAGE_SIZE);
+            throw invalidParameter("limit must be from 1 to " + MAX_PAGE_SIZE);
         }
         return size;
     }
 
     private static int parseCursor(String cursor) {
         if (!cursor.matches("\\d{1,9}")) {
-            throw invalid("cursor must be the next_cursor of the page before, or be left out");
+            throw invalidParameter("cursor must be the next_cursor of the page before, or be left out");
         }
         return Integer.parseInt(cursor);
     }
@@ -180,11 +180,11 @@ public final class BatchApi {
         try {
             return Worded.parse(LineVerdict.class, word);
         } catch (IllegalArgumentException unknown) {
-            throw invalid("verdict must be ready, looks_repeated, known, duplicate or refused");
+            throw invalidParameter("verdict must be ready, looks_repeated, known, duplicate or refused");
         }
     }
 
-    private static ProblemException invalid(String detail) {
+    private static ProblemException invalidParameter(String detail) {
         return new ProblemException(RequestProblem.PARAMETER_INVALID, detail);
     }
 }

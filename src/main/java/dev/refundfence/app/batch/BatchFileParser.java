@@ -26,24 +26,24 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a file of refunds line by line (docs/how-to/submit-files.md). A wrong value makes its line {@link BatchLine.Invalid}. Damage to
- * the file throws a {@link RefusedFileException}, at the latest from the last {@link #next}. Not thread-safe.
+ * Reads a file of refunds line by line (docs/how-to/submit-files.md). A wrong value makes its line {@link BatchLine.Invalid}. Damage to the
+ * file itself, such as a cut-off end, throws a {@link RefusedFileException} from the constructor or from {@link #next}. Not thread-safe.
  */
 final class BatchFileParser implements Iterator<BatchLine> {
-    /** The columns that the result file adds. An upload ignores them, so a result can be corrected and uploaded. */
+    /** The columns that a downloaded result file adds to each line. An upload ignores them, so that file can be fixed and re-uploaded. */
     static final List<String> RESULT_COLUMNS =
             List.of("outcome", "refund_state", "refund_amount", "provider_refund_id", "code", "detail");
 
     private static final List<String> ID_COLUMNS = List.of("operation_key", "payment_id", "provider_payment_id");
-    private static final String METADATA = "metadata.";
-    private static final Pattern SCIENTIFIC = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
-    private static final Pattern WHOLE = Pattern.compile("\\d{1,16}");
+    private static final String METADATA_PREFIX = "metadata.";
+    private static final Pattern SCIENTIFIC_NOTATION = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,16}");
 
     private final CsvFile csv;
     private final Caller caller;
     private final List<String> header;
     private @Nullable CsvRow nextRow;
-    private int lines;
+    private int linesRead;
 
     BatchFileParser(CsvFile csv, Caller caller) {
         this.csv = csv;
@@ -58,7 +58,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
     }
 
-    /** The names of each line's {@link BatchLine#cells}. */
+    /** The column names of each line's {@link BatchLine#cells}. */
     List<String> header() {
         return header;
     }
@@ -73,21 +73,21 @@ final class BatchFileParser implements Iterator<BatchLine> {
                             + " amount (or amount_minor) to it, and fill them in on each payment's line, for example with cancel-1001"
                             + " and all. For a second refund of a payment, repeat its line with another key");
         }
-        List<String> errors = columns(amount)
+        List<String> errors = expectedColumns(amount)
                 .validate(header.stream().filter(name -> !isMetadata(name)).toList());
         if (errors.isEmpty() && header.stream().distinct().count() < header.size()) {
             errors = List.of("a metadata column is repeated");
         }
-        if (!errors.isEmpty() || length(header) > BatchUploads.MAX_LINE_LENGTH) {
+        if (!errors.isEmpty() || lineLength(header) > BatchUploads.MAX_LINE_LENGTH) {
             throw new RefusedFileException(
                     BatchProblem.HEADER_INVALID,
                     1,
                     Truncate.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
-                            + ". The columns are " + columns(amount) + "; name a column of your own metadata.NAME");
+                            + ". The columns are " + expectedColumns(amount) + "; name a column of your own metadata.NAME");
         }
     }
 
-    private Columns columns(String amount) {
+    private Columns expectedColumns(String amount) {
         return header.stream().anyMatch(name -> name.startsWith("provider") || name.startsWith("captured"))
                 ? new Columns(
                         List.of("operation_key", "provider", "provider_payment_id", amount),
@@ -101,10 +101,10 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     private static boolean isMetadata(String column) {
-        return column.startsWith(METADATA) && !column.equals(METADATA);
+        return column.startsWith(METADATA_PREFIX) && !column.equals(METADATA_PREFIX);
     }
 
-    private static long length(List<String> cells) {
+    private static long lineLength(List<String> cells) {
         return cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
     }
 
@@ -121,8 +121,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
         List<String> cells = undamagedCells(row);
         nextRow = csv.next();
-        // A last line without a line break may be cut off: 105.00 may have become 10. It is accepted if it ends in a
-        // currency, where a missing letter would show.
+        // A last line without a line break may be cut off: 105.00 may have become 10. Such a line is accepted only if its last cell is a
+        // complete three-letter currency.
         String unfinished = nextRow == null ? csv.unfinishedColumn(row) : "";
         if (!unfinished.isEmpty()
                 && !(unfinished.equals("currency") && row.text("currency").length() == 3)) {
@@ -134,7 +134,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
         String key = row.text("operation_key");
         try {
-            return new BatchLine.Parsed(row.number(), cells, request(row));
+            return new BatchLine.Parsed(row.number(), cells, parseRequest(row));
         } catch (InvalidValueException wrong) {
             return new BatchLine.Invalid(
                     row.number(),
@@ -153,14 +153,14 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (error != null) {
             throw new RefusedFileException(BatchProblem.LINE_DAMAGED, row.number(), error);
         }
-        if (++lines > BatchUploads.MAX_LINES) {
+        if (++linesRead > BatchUploads.MAX_LINES) {
             throw new RefusedFileException(
                     BatchProblem.TOO_MANY_LINES,
                     row.number(),
                     "a file may have " + BatchUploads.MAX_LINES + " lines; split it");
         }
         List<String> cells = header.stream().map(row::text).toList();
-        if (length(cells) > BatchUploads.MAX_LINE_LENGTH) {
+        if (lineLength(cells) > BatchUploads.MAX_LINE_LENGTH) {
             throw new RefusedFileException(
                     BatchProblem.LINE_DAMAGED,
                     row.number(),
@@ -169,9 +169,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return cells;
     }
 
-    private BatchLine.Request request(CsvRow row) throws InvalidValueException {
+    private BatchLine.Request parseRequest(CsvRow row) throws InvalidValueException {
         for (String column : ID_COLUMNS) {
-            if (SCIENTIFIC.matcher(row.text(column)).matches()) {
+            if (SCIENTIFIC_NOTATION.matcher(row.text(column)).matches()) {
                 throw new InvalidValueException(
                         LineError.ID_DAMAGED,
                         column + ": a spreadsheet has turned this id into a number and lost digits. Import the original"
@@ -195,21 +195,21 @@ final class BatchFileParser implements Iterator<BatchLine> {
         Map<String, String> metadata = new HashMap<>();
         header.stream()
                 .filter(column -> isMetadata(column) && row.optional(column) != null)
-                .forEach(column -> metadata.put(column.substring(METADATA.length()), row.text(column)));
+                .forEach(column -> metadata.put(column.substring(METADATA_PREFIX.length()), row.text(column)));
         boolean isAll = row.text(amountColumn("amount")).equalsIgnoreCase("all");
         return new BatchLine.Request(
                 new OperationKey(key),
                 paymentId,
-                isAll ? null : Long.valueOf(money(row, amountColumn("amount")).minor()),
-                isAll && row.optional("currency") == null ? null : currency(row),
-                payment(row, paymentId),
+                isAll ? null : Long.valueOf(parseMoney(row, amountColumn("amount")).minor()),
+                isAll && row.optional("currency") == null ? null : parseCurrency(row),
+                parsePayment(row, paymentId),
                 reason,
                 metadata);
     }
 
     /** The payment that the line asks to register; null if its provider and captured columns are all empty. */
-    private @Nullable ValidPaymentRequest payment(CsvRow row, String paymentId) throws InvalidValueException {
-        Money captured = row.optional(amountColumn("captured")) == null ? null : money(row, amountColumn("captured"));
+    private @Nullable ValidPaymentRequest parsePayment(CsvRow row, String paymentId) throws InvalidValueException {
+        Money captured = row.optional(amountColumn("captured")) == null ? null : parseMoney(row, amountColumn("captured"));
         String account = row.optional("provider_account");
         if (captured == null
                 && account == null
@@ -234,7 +234,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return ((PaymentRequestValidator.Parsed) parsed).request();
     }
 
-    private static String currency(CsvRow row) throws InvalidValueException {
+    private static String parseCurrency(CsvRow row) throws InvalidValueException {
         String currency = row.text("currency").toUpperCase(Locale.ROOT);
         if (!Money.isCurrency(currency)) {
             throw new InvalidValueException(
@@ -243,11 +243,11 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return currency;
     }
 
-    private static Money money(CsvRow row, String column) throws InvalidValueException {
-        String currency = currency(row);
+    private static Money parseMoney(CsvRow row, String column) throws InvalidValueException {
+        String currency = parseCurrency(row);
         String text = row.text(column);
         if (column.endsWith("_minor")) {
-            long minor = WHOLE.matcher(text).matches() ? Long.parseLong(text) : 0;
+            long minor = WHOLE_NUMBER.matcher(text).matches() ? Long.parseLong(text) : 0;
             if (minor == 0 || minor > Money.MAX_MINOR) {
                 throw new InvalidValueException(
                         LineError.AMOUNT_UNREADABLE,

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Turns an uploaded file into a batch, and a batch into its result file. Memory does not grow with the file. Thread-safe. */
+/**
+ * Turns an uploaded file into a batch, and a batch into its result file (the lines with their outcomes). Memory does not grow with the
+ * file. Thread-safe.
+ */
 @Component
 public final class BatchFileService {
     /** The largest file: 256 MiB. */
@@ -43,8 +46,8 @@ public final class BatchFileService {
     }
 
     /**
-     * Receives the whole file and reads it through before it stores a line. The batch is then checked in the
-     * background. Idempotent.
+     * Receives the whole file and parses it once for damage before it stores a line. The stored lines are then checked in the background.
+     * Idempotent.
      *
      * @param operator the uploader, whose role {@code reviewer} is already checked; null if the caller itself uploads
      * @param name the file's name, for display
@@ -55,7 +58,7 @@ public final class BatchFileService {
      */
     public BatchUploads.Uploaded upload(String caller, @Nullable String operator, String name, InputStream bytes)
             throws IOException {
-        // An operator could otherwise name a made-up caller, which would have no daily limit.
+        // Without this check an operator could name a made-up caller, for which no daily refund limit is configured.
         if (!callers.contains(caller)) {
             throw new ProblemException(BatchProblem.CALLER_UNKNOWN, "caller must be one of refunds.callers");
         }
@@ -106,8 +109,8 @@ public final class BatchFileService {
     }
 
     /**
-     * Writes the uploaded lines with their outcomes as they are now, as CSV in UTF-8 in which no cell runs as a formula. A file with
-     * semicolons keeps them, because its owner's spreadsheet expects them. The stream stays open. Ask {@link #hasResult} first.
+     * Writes the uploaded lines with their outcomes as they are now, as CSV in UTF-8, escaped so that a spreadsheet runs no cell as a
+     * formula. An upload that was separated by semicolons gets semicolons back. The stream stays open. Ask {@link #hasResult} first.
      */
     public void writeResult(Batch batch, OutputStream bytes) throws IOException {
         CsvWriter csv = new CsvWriter(

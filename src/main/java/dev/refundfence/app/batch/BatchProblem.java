@@ -26,13 +26,13 @@ public enum BatchProblem implements ProblemCode {
     TOO_MANY_LINES(422, "Too many lines"),
     /** An operator's upload names a caller that is not configured. Fix {@code caller}. */
     CALLER_UNKNOWN(422, "Caller unknown"),
-    /** Only an operator, or one with another role, may do this. Ask the person whom {@code detail} names. */
+    /** This needs an operator, or an operator with a different role than yours. Ask the person whom {@code detail} names. */
     NOT_ALLOWED(403, "Not allowed"),
     /** You have uploaded this batch yourself. Another operator must approve it. */
     OWN_BATCH(403, "Own batch"),
     /** The batch needs an approval, so its caller cannot start it. Ask an operator with the role {@code approver}. */
     APPROVAL_REQUIRED(403, "Approval required"),
-    /** The quoted digest does not match this batch. Read the preview again, and send its {@code digest}. */
+    /** The {@code digest} in the start request is not that of this batch's preview. Read the preview again, and send its {@code digest}. */
     DIGEST_DIFFERS(409, "Digest differs"),
     /** The batch's state does not allow this. Read the batch again. */
     WRONG_STATE(409, "Wrong state");

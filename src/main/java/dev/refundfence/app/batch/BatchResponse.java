@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A batch: one uploaded file of refunds.
  *
- * @param id Its number.
+ * @param id The batch's number.
  * @param caller The caller whose refunds these are.
  * @param name The file's name, as it was uploaded.
  * @param state One of checking, checked, running, paused, finished and cancelled.
  * @param pause Why it is paused: {@code operator}, {@code caller}, {@code early_failures}, {@code low_balance},
  *     {@code daily_limit} or {@code failover}.
- * @param note The detail of a pause or a cancel. A caller does not see what an operator wrote.
+ * @param note A text that explains the pause or cancellation. A caller does not see what an operator wrote.
  * @param lines How many lines the file has, without its header.
  * @param checkedLines How many of them are checked.
  * @param needsApproval Whether an approver must start it. It is final once the batch is checked.
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param startedAt When it was started.
  * @param endedAt When its last line got an outcome. A cancelled batch ends when the refunds that were already sent have
  *     ended.
- * @param preview What the check has found. It is present once the batch is checked, but not in a list.
- * @param progress How many lines have each outcome so far. It is not in a list.
+ * @param preview What the batch will pay. It is present once all lines are checked, but not in the list of batches.
+ * @param progress How many lines have each outcome so far. It is left out in the list of batches.
  */
 public record BatchResponse(
         long id,
@@ -59,7 +59,9 @@ public record BatchResponse(
      * @param totals The payable lines, by provider and currency.
      * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate} and {@code refused}. The first two are paid.
      * @param seconds The least time that sending takes at the providers' rate limits.
-     * @param dailyLimitLeftMinor By currency, what the caller could still refund today if the batch started now. A negative amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the start.
+     * @param dailyLimitLeftMinor By currency, what would remain of the caller's daily refund limit if the batch started now. A negative
+     *     amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the
+     *     start.
      */
     public record BatchPreview(
             List<BatchTotal> totals,
@@ -69,7 +71,7 @@ public record BatchResponse(
         static BatchPreview of(BatchReports.Preview preview) {
             return new BatchPreview(
                     preview.totals().stream().map(BatchTotal::of).toList(),
-                    words(preview.lines()),
+                    countsByName(preview.lines()),
                     preview.duration().toSeconds(),
                     preview.dailyLimitLeft());
         }
@@ -116,7 +118,7 @@ public record BatchResponse(
         static BatchProgress of(BatchReports.Progress progress) {
             Map<String, Integer> causes = new LinkedHashMap<>();
             progress.needsPerson().forEach(group -> causes.put(group.cause(), group.lines()));
-            return new BatchProgress(words(progress.lines()), causes, progress.expectedEnd());
+            return new BatchProgress(countsByName(progress.lines()), causes, progress.expectedEnd());
         }
     }
 
@@ -142,14 +144,14 @@ public record BatchResponse(
      * A checked line of a batch.
      *
      * @param line Its number as a spreadsheet shows it; the header is line 1.
-     * @param operationKey Its key, if that is valid.
+     * @param operationKey The line's idempotency key, if that is valid.
      * @param paymentId The id under which its payment is registered, or will be.
-     * @param amountMinor Its amount, with {@code all} resolved.
+     * @param amountMinor Its amount, as a number even if the file says {@code all}.
      * @param currency The amount's currency.
      * @param verdict The result of its check, such as {@code ready} or {@code refused}.
      * @param outcome What has become of it.
      * @param code Why it is refused, has failed or is in review.
-     * @param detail For people: the column and the fix.
+     * @param detail A message for people that names the wrong column and how to fix it.
      */
     public record LineResponse(
             long line,
@@ -199,7 +201,7 @@ public record BatchResponse(
                 progress);
     }
 
-    private static Map<String, Integer> words(Map<? extends Worded, Integer> counts) {
+    private static Map<String, Integer> countsByName(Map<? extends Worded, Integer> counts) {
         Map<String, Integer> byWord = new LinkedHashMap<>();
         counts.forEach((kind, count) -> byWord.put(kind.word(), count));
         return byWord;

@@ -8,7 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpHeaders;
 
-/** Streams a CSV file as a response, so that a truncated file never looks complete. The APIs and the desk both use it. Thread-safe. */
+/**
+ * Streams a CSV file as a response, so that a truncated file never looks complete. The APIs and the operators' web UI use it. Thread-safe.
+ */
 public final class CsvDownload {
     private static final Logger LOG = LoggerFactory.getLogger(CsvDownload.class);
 
@@ -37,8 +39,8 @@ public final class CsvDownload {
                 throw failure;
             }
             LOG.error("The download of {} broke off", fileName, failure);
-            // Without the cause. A lost database connection has an EOFException among its causes, which Spring takes
-            // for a client that has gone away. Spring then ends the response normally.
+            // Do not attach the cause. A lost database connection has an EOFException among its causes, which Spring mistakes for a
+            // disconnected client. Spring would then end the response normally, and the truncated file would look complete.
             throw new IOException("the download of " + fileName + " broke off");
         }
     }

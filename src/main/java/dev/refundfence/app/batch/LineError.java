@@ -8,7 +8,7 @@ public enum LineError implements Worded {
     ID_DAMAGED,
     /** The operation key is missing or malformed. */
     KEY_INVALID,
-    /** The payment is not named, or one of its columns is malformed. */
+    /** The line has no payment id, or a column that describes the payment is malformed. */
     PAYMENT_INVALID,
     /** The currency is missing, or is no ISO 4217 code. */
     CURRENCY_INVALID,

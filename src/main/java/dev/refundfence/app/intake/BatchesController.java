@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A caller's own batches. Every request is idempotent. */
+/** The endpoints with which a caller (a client service) manages its own batches: uploaded files of refunds. Every request is idempotent. */
 @RestController
 @RequestMapping("/v1/batches")
 class BatchesController {
@@ -37,15 +37,15 @@ class BatchesController {
     }
 
     /**
-     * The start of a batch.
+     * The request to start paying a batch.
      *
      * @param digest The batch's {@code digest}, which came with its preview.
      */
     record StartBody(String digest) {}
 
     /**
-     * Uploads a file of refunds, which is then checked in the background. Nothing is paid before the start. The body is the file itself,
-     * with {@code Content-Type: text/csv} and at most 256 MiB. The same bytes again give the same batch, unless that was cancelled.
+     * Uploads a file of refunds, which is then checked in the background. Nothing is paid until the batch is started. The body is the file
+     * itself, with {@code Content-Type: text/csv} and at most 256 MiB. The same bytes again give the same batch, unless that was cancelled.
      *
      * @param name The file's name, for display.
      */
@@ -64,7 +64,7 @@ class BatchesController {
                                             schema = @Schema(type = "string", format = "binary")))
                     CsvBody file)
             throws IOException {
-        return api.upload(caller(caller), caller, name, file.open());
+        return api.upload(actor(caller), caller, name, file.open());
     }
 
     /**
@@ -79,14 +79,14 @@ class BatchesController {
             @RequestAttribute(CALLER) String caller,
             @RequestParam(required = false) @Nullable String limit,
             @RequestParam(required = false) @Nullable String cursor) {
-        return api.list(caller(caller), limit, cursor);
+        return api.list(actor(caller), limit, cursor);
     }
 
     /** Shows a batch with its preview and its progress. */
     @GetMapping("/{id}")
     @Operation(operationId = "getBatch", summary = "Get a batch with its preview and progress")
     BatchResponse show(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
-        return api.show(caller(caller), id);
+        return api.show(actor(caller), id);
     }
 
     /**
@@ -104,7 +104,7 @@ class BatchesController {
             @RequestParam(required = false) @Nullable String verdict,
             @RequestParam(required = false) @Nullable String limit,
             @RequestParam(required = false) @Nullable String cursor) {
-        return api.lines(caller(caller), id, verdict, limit, cursor);
+        return api.lines(actor(caller), id, verdict, limit, cursor);
     }
 
     /** Starts to pay a checked batch. If it has {@code needs_approval}, only an approver can start it. */
@@ -114,28 +114,28 @@ class BatchesController {
             @RequestAttribute(CALLER) String caller,
             @PathVariable String id,
             @RequestBody(required = true) StartBody body) {
-        return api.start(caller(caller), id, body.digest());
+        return api.start(actor(caller), id, body.digest());
     }
 
-    /** Stops every send that has not begun. */
+    /** Pauses the batch: no further refund of it is sent to a provider until it is resumed. */
     @PostMapping("/{id}/pause")
     @Operation(operationId = "pauseBatch", summary = "Pause a batch")
     BatchResponse pause(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
-        return api.pause(caller(caller), id, null);
+        return api.pause(actor(caller), id, null);
     }
 
-    /** Ends a pause. Only an operator can end a pause that an operator or a failover has caused. */
+    /** Resumes a paused batch. If an operator or a database failover has paused it, only an operator can resume it. */
     @PostMapping("/{id}/resume")
     @Operation(operationId = "resumeBatch", summary = "Resume a paused batch")
     BatchResponse resume(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
-        return api.resume(caller(caller), id);
+        return api.resume(actor(caller), id);
     }
 
-    /** Cancels every line whose send has not begun. Refunds that were already sent go on to their end. */
+    /** Cancels every line that is not yet sent to its provider. Refunds that were already sent continue until they succeed or fail. */
     @PostMapping("/{id}/cancel")
     @Operation(operationId = "cancelBatch", summary = "Cancel what is not sent yet")
     BatchResponse cancel(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
-        return api.cancel(caller(caller), id, null);
+        return api.cancel(actor(caller), id, null);
     }
 
     /** Downloads the uploaded file with the present outcome on each line, at any time after the check. */
@@ -147,10 +147,10 @@ class BatchesController {
             content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
     void result(@RequestAttribute(CALLER) String caller, @PathVariable String id, HttpServletResponse response)
             throws IOException {
-        api.sendResult(caller(caller), id, response);
+        api.sendResult(actor(caller), id, response);
     }
 
-    private static Actor caller(String caller) {
+    private static Actor actor(String caller) {
         return Actor.caller(new Caller(caller));
     }
 }

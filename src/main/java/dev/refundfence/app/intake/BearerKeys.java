@@ -11,18 +11,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a caller by {@code Authorization: Bearer <key>}. Keys are long and random, so a fast hash is enough.
+ * Identifies a caller by {@code Authorization: Bearer <key>}. Keys are long and random, so storing a plain SHA-256 of each is safe.
  *
  * @param callers the callers' names by the SHA-256 of their keys, in lower-case hex
  */
 record BearerKeys(Map<String, String> callers) implements RequestAuthenticator.BearerKeyResolver {
 
-    private static final Pattern HEADER = Pattern.compile("(?i:Bearer) (\\p{Graph}{32,})");
+    private static final Pattern BEARER_HEADER = Pattern.compile("(?i:Bearer) (\\p{Graph}{32,})");
 
     @Override
     public @Nullable String callerOf(HttpServletRequest request) {
         String header = request.getHeader("Authorization");
-        // A signed request is checked by its signature. Its Authorization header may be a proxy's own login.
+        // A signed request is authenticated by its signature alone, because its Authorization header may be meant for a proxy.
         if (header == null || request.getHeader("Signature") != null) {
             return null;
         }
@@ -32,7 +32,7 @@ record BearerKeys(Map<String, String> callers) implements RequestAuthenticator.B
                     "a bearer key is taken only over https or from this machine, and one that was sent in the clear"
                             + " should be replaced; behind a TLS proxy set server.forward-headers-strategy=native");
         }
-        Matcher key = HEADER.matcher(header);
+        Matcher key = BEARER_HEADER.matcher(header);
         String caller = key.matches() ? callers.get(Sha256.hex(key.group(1))) : null;
         if (caller == null) {
             throw new ProblemException(

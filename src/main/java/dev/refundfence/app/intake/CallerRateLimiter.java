@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Limits each caller's requests per second on this instance, with bursts of twice that size, and its requests at once,
- * so that one caller cannot slow down the others. Thread-safe.
+ * Limits each caller's requests per second on this instance, with bursts of twice that size, and the number of its concurrent requests, so
+ * that one caller cannot slow down the others. Thread-safe.
  */
 final class CallerRateLimiter implements CallerRequestLimits {
 
-    private static final int BURST = 2;
+    private static final int BURST_FACTOR = 2;
 
     private final Map<String, Bucket> buckets;
     private final Bulkhead bulkhead;
@@ -25,13 +25,13 @@ final class CallerRateLimiter implements CallerRequestLimits {
     CallerRateLimiter(Map<String, Integer> perSecond, Bulkhead bulkhead) {
         this.bulkhead = bulkhead;
         buckets = perSecond.entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, client -> bucket(client.getValue())));
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, client -> newBucket(client.getValue())));
     }
 
-    private static Bucket bucket(int perSecond) {
+    private static Bucket newBucket(int perSecond) {
         return Bucket.builder()
                 .addLimit(limit ->
-                        limit.capacity((long) BURST * perSecond).refillGreedy(perSecond, Duration.ofSeconds(1)))
+                        limit.capacity((long) BURST_FACTOR * perSecond).refillGreedy(perSecond, Duration.ofSeconds(1)))
                 .build();
     }
 

@@ -30,7 +30,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Serves the callers' OpenAPI document, and adds what only their API has: the states, the bearer key and the events. */
+/** Serves the OpenAPI document of the callers' API, and adds what springdoc cannot derive: refund states, authentication and webhooks. */
 @RestController
 @ConditionalOnProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
 class CallersDocument {
@@ -60,8 +60,8 @@ class CallersDocument {
         return documents.openapiJson(request, "", GROUP, Locale.ENGLISH);
     }
 
-    static void complete(OpenAPI document, String subPath) {
-        document.servers(List.of(new Server().url(subPath.isEmpty() ? "/" : subPath)));
+    static void complete(OpenAPI document, String contextPath) {
+        document.servers(List.of(new Server().url(contextPath.isEmpty() ? "/" : contextPath)));
         document.getPaths().values().stream()
                 .flatMap(path -> path.readOperations().stream())
                 .forEach(operation -> operation.tags(List.of("refunds")));
@@ -73,13 +73,13 @@ class CallersDocument {
                                 .scheme("bearer")
                                 .description("For a caller that has a bearer key; only over TLS or loopback"))
                 .addSecurityItem(new SecurityRequirement().addList("bearerKey"));
-        document.schema("RefundState", oneOf(Stream.of(RefundState.values()).map(RefundState::word)));
+        document.schema("RefundState", stringEnum(Stream.of(RefundState.values()).map(RefundState::word)));
         Schema<?> refund =
                 Objects.requireNonNull(document.getComponents().getSchemas().get("RefundResponse"));
-        refund.addProperty("state", named("RefundState"));
-        document.schema("RefundEventData", withoutWhatEventsLack(refund));
-        document.schema("OutflowEventData", outflow());
-        document.schema("BatchEventData", batch());
+        refund.addProperty("state", schemaRef("RefundState"));
+        document.schema("RefundEventData", refundEventSchema(refund));
+        document.schema("OutflowEventData", outflowEventSchema());
+        document.schema("BatchEventData", batchEventSchema());
         addEvent(
                 document,
                 "Refund",
@@ -96,7 +96,7 @@ class CallersDocument {
         addEvent(document, "Batch", Stream.of("batch.finished"));
     }
 
-    private static Schema<?> withoutWhatEventsLack(Schema<?> refund) {
+    private static Schema<?> refundEventSchema(Schema<?> refund) {
         Schema<?> data = new ObjectSchema();
         refund.getProperties().forEach((name, field) -> {
             if (!NOT_IN_EVENTS.contains(name)) {
@@ -108,11 +108,11 @@ class CallersDocument {
                 .toList());
     }
 
-    private static Schema<?> batch() {
+    private static Schema<?> batchEventSchema() {
         Schema<?> data = new ObjectSchema();
         data.addProperty("batch_id", new IntegerSchema().format("int64"));
         data.addProperty("caller", new StringSchema());
-        data.addProperty("state", oneOf(Stream.of("finished", "cancelled")));
+        data.addProperty("state", stringEnum(Stream.of("finished", "cancelled")));
         data.addProperty("lines", new IntegerSchema());
         data.addProperty("outcomes", new ObjectSchema().additionalProperties(new IntegerSchema()));
         data.addProperty("created_at", new DateTimeSchema());
@@ -120,7 +120,7 @@ class CallersDocument {
         return data.required(List.copyOf(data.getProperties().keySet()));
     }
 
-    private static Schema<?> outflow() {
+    private static Schema<?> outflowEventSchema() {
         Schema<?> data = new ObjectSchema();
         List<String> texts = List.of("caller", "payment_id", "provider", "kind", "reference", "state", "source");
         texts.forEach(name -> data.addProperty(name, new StringSchema()));
@@ -131,34 +131,34 @@ class CallersDocument {
         return data.required(texts);
     }
 
-    private static void addEvent(OpenAPI document, String about, Stream<String> types) {
+    private static void addEvent(OpenAPI document, String eventSubject, Stream<String> types) {
         Schema<?> event = new ObjectSchema();
-        event.addProperty("type", oneOf(types));
+        event.addProperty("type", stringEnum(types));
         event.addProperty("timestamp", new DateTimeSchema());
-        event.addProperty("data", named(about + "EventData"));
-        document.schema(about + "Event", event.required(List.of("type", "timestamp", "data")));
+        event.addProperty("data", schemaRef(eventSubject + "EventData"));
+        document.schema(eventSubject + "Event", event.required(List.of("type", "timestamp", "data")));
         Operation post = new Operation()
-                .operationId("on" + about + "Event")
+                .operationId("on" + eventSubject + "Event")
                 .summary("Sent to the caller's receiver, signed as in Standard Webhooks")
                 .security(List.of())
                 .requestBody(new RequestBody()
                         .required(true)
                         .content(new Content()
-                                .addMediaType("application/json", new MediaType().schema(named(about + "Event")))))
+                                .addMediaType("application/json", new MediaType().schema(schemaRef(eventSubject + "Event")))))
                 .responses(new ApiResponses().addApiResponse("2XX", new ApiResponse().description("Received")));
         Stream.of("webhook-id", "webhook-timestamp", "webhook-signature")
                 .forEach(name -> post.addParametersItem(
                         new HeaderParameter().name(name).required(true).schema(new StringSchema())));
-        document.addWebhooks(about + "Event", new PathItem().post(post));
+        document.addWebhooks(eventSubject + "Event", new PathItem().post(post));
     }
 
-    private static Schema<?> oneOf(Stream<String> words) {
+    private static Schema<?> stringEnum(Stream<String> words) {
         var schema = new StringSchema();
         words.forEach(schema::addEnumItem);
         return schema;
     }
 
-    private static Schema<?> named(String name) {
+    private static Schema<?> schemaRef(String name) {
         return new Schema<>().$ref(name);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * raw replies.
  *
  * @param transitions Its changes of state.
- * @param attempts Its claims by workers.
+ * @param attempts Each time that a worker claimed the refund to call its provider.
  * @param observations What the provider said about it.
  */
 record HistoryResponse(List<Transition> transitions, List<Attempt> attempts, List<Observation> observations) {
@@ -20,17 +20,17 @@ record HistoryResponse(List<Transition> transitions, List<Attempt> attempts, Lis
      *
      * @param fromState The state before. The first change has none.
      * @param toState The state after.
-     * @param attempt The refund's attempt at that time.
+     * @param attempt The number of the refund's latest claim by a worker at that time.
      * @param cause What caused it (see docs/reference/state-machine.md).
      * @param at When it happened.
      */
     record Transition(@Nullable String fromState, String toState, long attempt, String cause, Instant at) {}
 
     /**
-     * A worker's claim of the refund, and its one call to the provider.
+     * One claim: a worker's exclusive right to make one call to the provider for this refund.
      *
      * @param attempt The claim's number.
-     * @param kind Either {@code "send"}, or {@code "reconcile"} for a look-up.
+     * @param kind Either {@code "send"} (ask the provider to pay) or {@code "reconcile"} (ask what became of a send).
      * @param claimedAt When the refund was claimed.
      * @param calledAt When the call began.
      * @param outcome The result of the call.
@@ -47,17 +47,17 @@ record HistoryResponse(List<Transition> transitions, List<Attempt> attempts, Lis
             @Nullable String endedAs) {}
 
     /**
-     * One stored piece of evidence.
+     * One stored report of the provider about the refund, such as a reply or a webhook.
      *
      * @param kind Where it came from: {@code "send"}, {@code "lookup"}, {@code "event"} (a webhook) or
      *     {@code "settlement"}.
-     * @param attempt The claim whose call brought it.
-     * @param outcome What it means for the refund, in our words.
+     * @param attempt The number of the claim whose call got this reply.
+     * @param outcome What it means for the refund, in this service's provider-independent terms.
      * @param providerRefundId The provider's id of the refund that it names.
      * @param statusWord The provider's own word for the status.
      * @param amountMinor The amount that it names.
      * @param currency The currency of that amount.
-     * @param isProof Whether it counts as proof and not only as a hint.
+     * @param isProof Whether it can decide the refund's outcome. If not, it only makes us ask the provider.
      * @param receivedAt When it was stored.
      */
     record Observation(

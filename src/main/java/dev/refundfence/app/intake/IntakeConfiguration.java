@@ -38,8 +38,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class IntakeConfiguration implements WebMvcConfigurer {
 
     /**
-     * Always responds with JSON, because a 406 would come after the refund was stored. Only the actuator negotiates the
-     * format.
+     * Always responds with JSON, whatever the Accept header says: Spring would send its 406 only after the refund was stored. Only the
+     * actuator negotiates the format.
      */
     @Override
     public void configureContentNegotiation(ContentNegotiationConfigurer negotiation) {
@@ -54,9 +54,9 @@ class IntakeConfiguration implements WebMvcConfigurer {
     SignedPaths signedCalls(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
         Map<String, List<SigningSecret>> secrets = new HashMap<>();
         Map<String, Integer> perSecond = new HashMap<>();
-        Map<String, String> byKey = new HashMap<>();
+        Map<String, String> callersByKeyHash = new HashMap<>();
         properties.callers().forEach((caller, callerSettings) -> {
-            callerSettings.bearerKeyHashes().forEach(hash -> byKey.put(hash, caller));
+            callerSettings.bearerKeyHashes().forEach(hash -> callersByKeyHash.put(hash, caller));
             // The list of validation errors is ignored, because the secrets were validated at start-up.
             secrets.put(
                     caller, CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), new ArrayList<>()));
@@ -69,7 +69,7 @@ class IntakeConfiguration implements WebMvcConfigurer {
                         new CallerNonces(nonces, Nonces.retention(properties.signatureWindow())),
                         new CallerRateLimiter(perSecond, bulkhead),
                         Clock.systemUTC(),
-                        new BearerKeys(Map.copyOf(byKey))));
+                        new BearerKeys(Map.copyOf(callersByKeyHash))));
     }
 
     @Bean
@@ -78,13 +78,13 @@ class IntakeConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
-    GroupedOpenApi callersGroup(@Value("${server.servlet.context-path:}") String subPath) {
+    GroupedOpenApi callersGroup(@Value("${server.servlet.context-path:}") String contextPath) {
         var additions = new ApiDocument(
                 "Refunds",
                 Stream.<ProblemCode[]>of(IntakeProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
                         .flatMap(Stream::of)
                         .toList(),
-                document -> CallersDocument.complete(document, subPath));
+                document -> CallersDocument.complete(document, contextPath));
         return GroupedOpenApi.builder()
                 .group(CallersDocument.GROUP)
                 .pathsToMatch("/v1/**")

@@ -32,7 +32,7 @@ enum IntakeProblem implements ProblemCode {
      */
     BODY_INVALID(400, "Body invalid"),
     /**
-     * The key was used with another payment, amount or currency. The stored refund is unchanged. Fix the caller: each
+     * The idempotency key was already used with another payment, amount or currency. The stored refund is unchanged. Fix the caller: each
      * decision to refund needs its own key.
      */
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),
@@ -65,17 +65,18 @@ enum IntakeProblem implements ProblemCode {
      */
     AMOUNT_INVALID(422, "Amount invalid"),
     /**
-     * The payment is disputed. This key stays refused. If money is still owed after the dispute, ask with a new key.
+     * The payment is disputed. Every repeat with this idempotency key is refused too. If money is still owed after the dispute, ask with a
+     * new key.
      */
     PAYMENT_DISPUTED(422, "Payment disputed"),
     /**
-     * The amount is more than is left of the payment. This key stays refused. Read the payment's
-     * {@code refundable_minor}; a new decision needs a new key.
+     * The amount is more than is left of the payment. Every repeat with this idempotency key is refused too. Read the payment's
+     * {@code refundable_minor}, and ask with a new key.
      */
     EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
     /**
-     * The amount would fit without another refund that awaits its approval, or without money that is only reported to
-     * have left. Retry later, with the same key.
+     * Too little is left of the payment for now, because another refund awaits its approval, or is reported but not confirmed. Retry later,
+     * with the same key.
      */
     BALANCE_UNDECIDED(422, "More than what is left of the payment for now"),
     /**
@@ -84,16 +85,16 @@ enum IntakeProblem implements ProblemCode {
      */
     DAILY_LIMIT_EXCEEDED(422, "More than the caller may refund today"),
     /**
-     * The id belongs to another payment, the provider's payment already has another id or owner, or it is too late for this correction.
-     * Read {@code detail}, and register each payment under one id only.
+     * Your payment id already names another payment, the provider's payment is registered under another id or by another caller, or it is
+     * too late for this correction. Read {@code detail}, and register each payment under one id only.
      */
     PAYMENT_CONFLICT(409, "Payment exists and differs"),
-    /** A send was begun, so the refund cannot be cancelled. Wait for its outcome. */
+    /** Sending the refund to its provider has begun, so it cannot be cancelled. Wait for its outcome. */
     ALREADY_BEGUN(409, "Refund already begun"),
     /** The refund has ended, so it cannot be cancelled. Read its state. */
     ALREADY_CLOSED(409, "Refund already closed"),
     /**
-     * The refund cannot be cancelled now, for example because a worker holds it or it is in review. Wait as
+     * The refund cannot be cancelled now, for example because a worker is processing it or it is in manual review. Wait as
      * {@code Retry-After} says, and try again. Only operators can end a refund in review.
      */
     IN_PROGRESS(409, "Refund in progress");

@@ -46,7 +46,7 @@ import org.springframework.web.bind.annotation.RestController;
 class PaymentsController {
 
     /** The most refunds shown with a payment. {@code GET /v1/refunds} lists all. */
-    static final int MAX_LISTED = 100;
+    static final int MAX_REFUNDS_SHOWN = 100;
 
     private final Registrations registrations;
     private final Payments payments;
@@ -61,13 +61,14 @@ class PaymentsController {
     }
 
     /**
-     * The body of a registration.
+     * The captured payment to register, so that it can be refunded.
      *
      * @param provider The provider's name in the settings.
      * @param providerAccount The provider's account that took the payment. If it is given, it must be the configured
      *     one.
-     * @param providerPaymentId The provider's id of the payment, in a form that the provider's page gives.
-     * @param capturedMinor All that was captured so far. Where the provider's page says so, leave it and the currency out, and the provider is asked.
+     * @param providerPaymentId The provider's id of the payment, in the form that our documentation of that provider describes.
+     * @param capturedMinor All that was captured so far. If our documentation of the provider allows it, omit this and the currency, and we
+     *     ask the provider.
      * @param currency The ISO 4217 code, in upper case.
      * @param earlierRefunds All refunds of the payment that were not made through this service, at most 500 (see docs/how-to/change-over.md).
      */
@@ -107,7 +108,8 @@ class PaymentsController {
      * @param amountMinor Its amount, in the payment's currency.
      * @param refundedAt When it was made: a day such as 2026-06-14, or a time with its offset such as 2026-06-14T09:30:00Z.
      * @param providerRefundId The provider's id of it.
-     * @param operationKey The key under which you asked for it. A request under this key then gets this refund as its answer, and pays nothing.
+     * @param operationKey The idempotency key under which you requested it from that system. A request under this key then gets this refund
+     *     as its answer, and pays nothing.
      */
     record EarlierRefundBody(
             long amountMinor,
@@ -117,10 +119,10 @@ class PaymentsController {
 
         EarlierRefund parsed() {
             return new EarlierRefund(
-                    amountMinor, refundedAt == null ? null : time(refundedAt), providerRefundId, operationKey);
+                    amountMinor, refundedAt == null ? null : parseRefundedAt(refundedAt), providerRefundId, operationKey);
         }
 
-        private static Instant time(String text) {
+        private static Instant parseRefundedAt(String text) {
             try {
                 return Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");
             } catch (DateTimeParseException malformed) {
@@ -156,12 +158,13 @@ class PaymentsController {
             @RequestAttribute(CALLER) String caller,
             @RequestBody(required = true) PaymentBody body,
             @PathVariable String paymentId) {
-        return answer(registrations.register(parsed(caller, paymentId, body)));
+        return toResponse(registrations.register(parseOrThrow(caller, paymentId, body)));
     }
 
     /**
      * Replaces a registration that was wrong. The provider, its id and the currency can change until a refund is sent. The amount can
-     * always change, down to what has left the payment. Open refunds keep their amounts, so first cancel any that is wrong too.
+     * always change, but not below what was already paid back. Unfinished refunds keep their amounts, so first cancel any that is wrong
+     * too.
      */
     @PostMapping("/correction")
     @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered wrongly")
@@ -172,13 +175,13 @@ class PaymentsController {
         if (body.earlierRefunds() != null) {
             throw StrictJson.invalid("earlier_refunds: a correction takes none; register them after it");
         }
-        if (payments.find(new Caller(caller), validId(paymentId)).isEmpty()) {
+        if (payments.find(new Caller(caller), requireValidId(paymentId)).isEmpty()) {
             throw notFound(paymentId);
         }
-        return answer(registrations.correct(parsed(caller, paymentId, body)));
+        return toResponse(registrations.correct(parseOrThrow(caller, paymentId, body)));
     }
 
-    private static ResponseEntity<PaymentResponse> answer(RegisterAnswer answer) {
+    private static ResponseEntity<PaymentResponse> toResponse(RegisterAnswer answer) {
         return switch (answer) {
             case RegisterAnswer.Registered r ->
                 Created.at("/v1/payments/" + r.payment().payment().paymentId()).body(PaymentResponse.of(r.payment()));
@@ -207,8 +210,8 @@ class PaymentsController {
             throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.RULE);
         }
         return PaymentResponse.of((id == null
-                        ? disputes.setDisputed(caller, validId(paymentId), body.disputed())
-                        : disputes.reportLoss(caller, validId(paymentId), id, minor, body.disputed()))
+                        ? disputes.setDisputed(caller, requireValidId(paymentId), body.disputed())
+                        : disputes.reportLoss(caller, requireValidId(paymentId), id, minor, body.disputed()))
                 .orElseThrow(() -> notFound(paymentId)));
     }
 
@@ -217,18 +220,18 @@ class PaymentsController {
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
     PaymentResponse show(@RequestAttribute(CALLER) String callerName, @PathVariable String paymentId) {
         Caller caller = new Caller(callerName);
-        StoredPayment stored = payments.find(caller, validId(paymentId)).orElseThrow(() -> notFound(paymentId));
+        StoredPayment stored = payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(paymentId));
         List<RefundResponse> newest =
-                refunds.page(RefundFilter.ofPayment(caller, paymentId), null, MAX_LISTED).items().stream()
+                refunds.page(RefundFilter.ofPayment(caller, paymentId), null, MAX_REFUNDS_SHOWN).items().stream()
                         .map(refund -> RefundResponse.of(refund, false))
                         .toList();
-        List<OutsideMoneyResponse> outside = payments.outsideMoney(caller, paymentId, MAX_LISTED).stream()
+        List<OutsideMoneyResponse> outside = payments.outsideMoney(caller, paymentId, MAX_REFUNDS_SHOWN).stream()
                 .map(OutsideMoneyResponse::of)
                 .toList();
         return PaymentResponse.of(stored, newest, outside);
     }
 
-    private static ValidPaymentRequest parsed(String caller, String paymentId, PaymentBody body) {
+    private static ValidPaymentRequest parseOrThrow(String caller, String paymentId, PaymentBody body) {
         return switch (PaymentRequestValidator.parse(body.request(caller, paymentId))) {
             case PaymentRequestValidator.Parsed fine -> fine.request();
             case PaymentRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
@@ -236,7 +239,7 @@ class PaymentsController {
     }
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.
-    private static String validId(String paymentId) {
+    private static String requireValidId(String paymentId) {
         if (!OperationKey.isValid(paymentId)) {
             throw notFound(paymentId);
         }
@@ -256,14 +259,15 @@ class PaymentsController {
      * @param providerPaymentId The provider's id of it.
      * @param currency The currency of all its amounts.
      * @param capturedMinor What was captured.
-     * @param reservedMinor The sum of its open refunds.
+     * @param reservedMinor The sum of its unfinished refunds.
      * @param refundedMinor What its succeeded refunds have paid, as the provider last confirmed it.
-     * @param outsideMinor What left other than by this service's refunds (see docs/explanation/outflows.md).
+     * @param outsideMinor What the customer got back in other ways than this service's refunds, such as chargebacks (see
+     *     docs/explanation/outflows.md).
      * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
      * @param refundableMinor What can still be refunded.
      * @param disputed Whether you have marked it as disputed, or its provider reports an open dispute.
      * @param refunds Its newest 100 refunds. Only the reply to GET has them.
-     * @param outside The newest 100 entries of the outside amount. Only the reply to GET has them.
+     * @param outside The newest 100 money movements behind {@code outside_minor}. Only the reply to GET has them.
      */
     record PaymentResponse(
             String paymentId,
@@ -308,16 +312,17 @@ class PaymentsController {
     }
 
     /**
-     * Money that left the payment other than by this service's refunds.
+     * Money that the customer got back in another way than this service's refunds, such as a chargeback or a dashboard refund.
      *
      * @param kind One of {@code refund}, {@code dispute}, {@code transfer} and {@code unexplained}.
      * @param reference What identifies it, such as the provider's id of the refund or dispute.
      * @param state One of {@code reported}, {@code confirmed} and {@code reversed}.
      * @param amountMinor Its amount, once that is known.
      * @param currency The currency of that amount.
-     * @param countedMinor What it takes from the payment's balance.
-     * @param source How we learned of it, such as {@code event}, {@code lookup}, {@code settlement} or {@code history}.
-     * @param since Since when it counts against the balance.
+     * @param countedMinor By how much it lowers the payment's refundable amount.
+     * @param source How we learned of it, such as {@code event}, {@code lookup}, {@code settlement} or {@code history} (your
+     *     {@code earlier_refunds}).
+     * @param since Since when it lowers the refundable amount.
      */
     record OutsideMoneyResponse(
             String kind,

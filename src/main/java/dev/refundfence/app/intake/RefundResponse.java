@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A refund as its caller sees it.
  *
- * @param operationKey The key that it was asked for with.
+ * @param operationKey The idempotency key of its request.
  * @param caller The caller's name.
  * @param paymentId Your id of its payment.
  * @param provider The provider's name.
@@ -25,24 +25,25 @@ import org.jspecify.annotations.Nullable;
  *     and an operator confirmed that.
  * @param movedCurrency The currency that was paid, if it is not the requested one.
  * @param currency The currency that was asked for.
- * @param reason The text of the first request.
- * @param metadata The labels of the first request. Like the reason, they are absent once they have expired or were
- *     erased.
- * @param bulk Whether the first request marked it as one of many.
- * @param batchId The batch whose line it is.
+ * @param reason The caller's reason, from the first request with this key.
+ * @param metadata The caller's labels, from the first request with this key. Like the reason, they are absent once they have expired or
+ *     were erased.
+ * @param bulk Whether the first request marked it as one of many that can wait, so that other refunds may overtake it.
+ * @param batchId The batch (uploaded file) that it came from, if any.
  * @param state Where it stands (see docs/reference/state-machine.md).
- * @param nextAction What an open refund does next: {@code send}, or {@code reconcile} for a look-up.
- * @param attempt The number of its latest claim by a worker; 0 before the first.
+ * @param nextAction What an open refund does next: {@code send} it to the provider, or {@code reconcile}: ask the provider what became of
+ *     the send.
+ * @param attempt How often a worker has claimed it for a step; 0 before the first.
  * @param pendingReason Why it waits.
  * @param reviewReason Why it went to review.
  * @param failureCode Why it failed. With {@code paid_another_way} the customer has the money, so do not ask again.
- * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and
- *     the old key would only get the old refusal.
+ * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and the provider would
+ *     answer the old key by replaying the refusal.
  * @param providerRefundId The provider's id of the refund.
  * @param bankReference The bank's reference, for cards the ARN, once the provider has reported it.
  * @param firstSentAt When its first send began.
  * @param nextRunAt When an open refund is due next.
- * @param queuePosition Its place among your single or your bulk refunds that wait for a send to this provider; 1 is
+ * @param queuePosition Its place among your refunds that wait to be sent to this provider, with bulk and other refunds counted apart; 1 is
  *     next. Counting stops at 10,000. Only the GET of one refund has it.
  * @param expectedSendAt An estimate of when a queued refund is sent, from its place and the provider's rate limit.
  *     Other queues or a slow provider make the send later. It is missing while sends are paused.
@@ -50,7 +51,8 @@ import org.jspecify.annotations.Nullable;
  * @param updatedAt When it last changed.
  * @param closedAt When it ended.
  * @param replayed Whether this request repeated one that was already accepted.
- * @param workflowId The id that its workflow has in Temporal. A refund that is queued or held may have no workflow yet.
+ * @param workflowId The id that its workflow has in Temporal. A refund that waits in a queue, or for something such as an approval, may
+ *     have no workflow yet.
  */
 record RefundResponse(
         String operationKey,
@@ -85,14 +87,14 @@ record RefundResponse(
         String workflowId) {
 
     /** {@code replayed}: whether the request repeats one that was already accepted. */
-    static RefundResponse of(RefundQueries.RefundWithExtras ordered, boolean replayed) {
-        return of(ordered, replayed, null);
+    static RefundResponse of(RefundQueries.RefundWithExtras stored, boolean replayed) {
+        return of(stored, replayed, null);
     }
 
-    /** As above, with the queue position. {@code place} is null unless the refund is queued. */
+    /** Builds the response with the queue position. {@code place} is null unless the refund waits in the queue for sending. */
     static RefundResponse of(
-            RefundQueries.RefundWithExtras ordered, boolean replayed, QueuePositions.@Nullable QueuePosition place) {
-        RefundDetails.Refund refund = ordered.refund();
+            RefundQueries.RefundWithExtras stored, boolean replayed, QueuePositions.@Nullable QueuePosition place) {
+        RefundDetails.Refund refund = stored.refund();
         boolean closed = RefundState.of(refund.state()).isClosed();
         return new RefundResponse(
                 refund.operationKey(),
@@ -103,9 +105,9 @@ record RefundResponse(
                 refund.movedMinor(),
                 refund.movedCurrency(),
                 refund.currency(),
-                ordered.extras().reason(),
-                labels(ordered.extras()),
-                ordered.extras().bulk(),
+                stored.extras().reason(),
+                metadataOrNull(stored.extras()),
+                stored.extras().bulk(),
                 refund.batchId(),
                 refund.state(),
                 closed ? null : refund.nextAction(),
@@ -141,7 +143,7 @@ record RefundResponse(
                 null,
                 refund.amount().currency(),
                 request.extras().reason(),
-                labels(request.extras()),
+                metadataOrNull(request.extras()),
                 request.extras().bulk(),
                 null,
                 refund.state().word(),
@@ -164,7 +166,7 @@ record RefundResponse(
                 WorkflowIds.forRefund(key));
     }
 
-    private static @Nullable Map<String, String> labels(ValidRefundRequest.Extras extras) {
+    private static @Nullable Map<String, String> metadataOrNull(ValidRefundRequest.Extras extras) {
         return extras.metadata().isEmpty() ? null : extras.metadata();
     }
 }

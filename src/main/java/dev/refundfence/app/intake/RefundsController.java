@@ -56,8 +56,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The refund API. Requests are idempotent, and a caller sees only its own refunds. A response never waits for Temporal or for a send; the
- * dispatcher starts or wakes the workflow.
+ * The refund API. Requests are idempotent, and a caller sees only its own refunds. A request is only stored, and never waits for Temporal
+ * or for the refund to be sent. A background loop starts the workflow.
  */
 @RestController
 @RequestMapping("/v1/refunds")
@@ -67,31 +67,34 @@ class RefundsController {
     private final Cancellations cancellations;
     private final RefundQueries refunds;
     private final RefundSearch search;
-    private final QueuePositions places;
+    private final QueuePositions queuePositions;
 
     RefundsController(
             RefundRequests requests,
             Cancellations cancellations,
             RefundQueries refunds,
             RefundSearch search,
-            QueuePositions places) {
+            QueuePositions queuePositions) {
         this.requests = requests;
         this.cancellations = cancellations;
         this.refunds = refunds;
         this.search = search;
-        this.places = places;
+        this.queuePositions = queuePositions;
     }
 
     /**
      * The body of a refund request. The operation key is in the {@code Idempotency-Key} header.
      *
-     * @param paymentId Your id of the payment. With {@code payment} it may be left out, and the provider's id then takes its place.
+     * @param paymentId Your id of the payment. With {@code payment} it may be left out, and the provider's id of the payment is then used
+     *     as yours.
      * @param payment The payment, which is registered first unless it is already. Leave it out for a registered payment.
      * @param amountMinor The amount to refund.
      * @param currency The payment's currency.
-     * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeat is not compared with it; the first request's is kept.
-     * @param metadata Your own labels, each with a text as its value. The first request's are kept.
-     * @param bulk Set it if this refund is one of many that can wait. When the provider's rate limit is used up, single refunds overtake bulk refunds. The default is false, and the first request's value is kept.
+     * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeated request may give
+     *     another reason; the first one is kept.
+     * @param metadata Your own labels, each with a text as its value. If the request is repeated, the first labels are kept.
+     * @param bulk Set it if this refund is one of many that can wait. When the provider's rate limit is used up, refunds without this flag
+     *     are sent first. The default is false, and the first request's value is kept.
      */
     @Schema(example = """
             {"payment_id":"pay-1001","amount_minor":1500,"currency":"TWD"}""")
@@ -162,27 +165,27 @@ class RefundsController {
         };
         return switch (withNonce == null ? requests.accept(request, null) : withNonce) {
             case AcceptAnswer.Accepted accepted -> RefundResponse.accepted(request, accepted);
-            case AcceptAnswer.AlreadyAccepted before -> answer(request.key(), true);
+            case AcceptAnswer.AlreadyAccepted before -> loadResponse(request.key(), true);
             case AcceptAnswer.Refused refused -> throw IntakeProblem.of(refused.code(), refused.message());
             case AcceptAnswer.Conflict conflict ->
                 throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
         };
     }
 
-    /** Shows a refund, and the place of one that is queued. */
+    /** Shows a refund, with its queue position if it waits to be sent. */
     @GetMapping("/{operationKey}")
     @Operation(operationId = "getRefund", summary = "Get a refund")
     RefundResponse show(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
-        RefundKey key = key(caller, operationKey);
+        RefundKey key = parseKey(caller, operationKey);
         RefundQueries.RefundWithExtras found = orNotFound(refunds.find(key), operationKey);
-        return RefundResponse.of(found, false, places.find(found.refund()));
+        return RefundResponse.of(found, false, queuePositions.find(found.refund()));
     }
 
-    /** Shows a refund's changes of state, its calls to the provider, and the evidence. */
+    /** Shows a refund's changes of state, its calls to the provider, and what the provider has reported. */
     @GetMapping("/{operationKey}/history")
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
     HistoryResponse history(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
-        RefundDetails details = refunds.details(key(caller, operationKey));
+        RefundDetails details = refunds.details(parseKey(caller, operationKey));
         return HistoryResponse.of(orNotFound(details, operationKey));
     }
 
@@ -208,15 +211,15 @@ class RefundsController {
     }
 
     /**
-     * Cancels a refund for which no send was ever begun, not even an unsuccessful one, and none can have been lost in a
-     * failover. Only operators can end a refund in review.
+     * Cancels a refund that was never sent to its provider, not even unsuccessfully. It is refused if a database failover may have lost the
+     * record of such a send. Only operators can end a refund in review.
      */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")
     RefundResponse cancel(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
-        RefundKey key = key(caller, operationKey);
+        RefundKey key = parseKey(caller, operationKey);
         return switch (cancellations.cancel(key)) {
-            case CancelAnswer.Cancelled cancelled -> answer(key, false);
+            case CancelAnswer.Cancelled cancelled -> loadResponse(key, false);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");
@@ -235,12 +238,12 @@ class RefundsController {
         };
     }
 
-    private RefundResponse answer(RefundKey key, boolean replayed) {
+    private RefundResponse loadResponse(RefundKey key, boolean replayed) {
         RefundQueries.RefundWithExtras refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
         return RefundResponse.of(refund, replayed);
     }
 
-    private static RefundKey key(String caller, String operationKey) {
+    private static RefundKey parseKey(String caller, String operationKey) {
         if (!OperationKey.isValid(operationKey)) {
             throw notFound(operationKey);
         }
@@ -298,7 +301,7 @@ class RefundsController {
 
         /** Validates the parameters, and returns a filter that selects only this caller's refunds. */
         RefundFilter filter(String caller) {
-            RefundState only = parse(state, RefundState::of, "state must be one of " + states());
+            RefundState only = parse(state, RefundState::of, "state must be one of " + stateNames());
             var ids = new RefundFilter.Ids(
                     validated(paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.RULE),
                     validated(
@@ -311,15 +314,15 @@ class RefundsController {
                             "bank_reference must be 1 to 255 printable characters"),
                     parse(batchId, Long::valueOf, "batch_id must be the id of a batch"));
             String at = validated(provider, OperationKey::isValid, "provider must be a provider's name");
-            Instant from = time(createdFrom, "created_from");
-            Instant before = time(createdBefore, "created_before");
+            Instant from = parseTime(createdFrom, "created_from");
+            Instant before = parseTime(createdBefore, "created_before");
             return new RefundFilter(
                     null, only == null ? Set.of() : Set.of(only), at, caller, null, false, from, before, ids);
         }
 
-        private static @Nullable Instant time(@Nullable String text, String name) {
+        private static @Nullable Instant parseTime(@Nullable String text, String name) {
             String errorMessage = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
-            // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
+            // Accept only the years 1000 to 2999, because Instant.parse also takes years that the database cannot compare.
             String checked = validated(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
             return parse(
                     checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);
@@ -352,13 +355,13 @@ class RefundsController {
             return text;
         }
 
-        private static String states() {
+        private static String stateNames() {
             return Arrays.stream(RefundState.values()).map(RefundState::word).collect(Collectors.joining(", "));
         }
 
-        private static <T> @Nullable T parse(@Nullable String text, Function<String, T> reading, String errorMessage) {
+        private static <T> @Nullable T parse(@Nullable String text, Function<String, T> parser, String errorMessage) {
             try {
-                return text == null ? null : reading.apply(text);
+                return text == null ? null : parser.apply(text);
             } catch (IllegalArgumentException | DateTimeParseException unreadable) {
                 throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
             }

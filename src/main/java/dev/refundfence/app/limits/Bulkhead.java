@@ -16,21 +16,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how much work each principal has in progress on this instance, so that connections, threads and memory are left
- * for the others (docs/explanation/security.md). Work beyond a principal's share waits behind that principal's own. Thread-safe.
+ * Limits how much work each principal (an authenticated caller, operator or provider) has in progress on this instance, so that
+ * connections, threads and memory are left for the others (docs/explanation/security.md). A principal's share is the number of tasks of one
+ * kind that it may run at once; its further tasks wait for one of those to end. Thread-safe.
  */
 public final class Bulkhead implements ServletRequestListener {
 
     /** When a refused request may be sent again. */
     public static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    private static final String PERMIT = Permit.class.getName();
+    private static final String PERMIT_ATTRIBUTE = Permit.class.getName();
 
-    /** The kinds of work. Each has a share of its own, so that blocked writes stop no reads. */
+    /** The kinds of work. Each kind is limited separately, so that a principal's blocked writes do not hold up its reads. */
     public enum Work {
-        /** Read requests. Each uses one connection at a time, so a third of the pool is left for other principals. */
+        /** Read requests. One principal may use two thirds of the read pool's connections, which leaves a third for the others. */
         READ(Databases.READ_CONNECTIONS * 2 / 3, "requests that read"),
-        /** Write requests, with the same part of their own pool. */
+        /** Write requests. One principal may use two thirds of the write pool's connections. */
         WRITE(Databases.WRITE_CONNECTIONS * 2 / 3, "requests that write"),
         /**
          * Refreshes of a session's roles. Each holds a database connection while it waits for the single sign-on's
@@ -49,14 +50,14 @@ public final class Bulkhead implements ServletRequestListener {
         }
     }
 
-    /** An authenticated caller, operator or provider. Strangers are none, so the map of shares stays small. */
+    /** An authenticated caller, operator or provider. Unauthenticated senders get no entry, so the map of semaphores stays small. */
     public record Principal(String kind, String name) {
 
         public static Principal caller(String caller) {
             return new Principal("caller", caller);
         }
 
-        /** An operator has one share for the API and the desk together. */
+        /** An operator, whose requests to the API and to the web UI count against the same limit. */
         public static Principal operator(String name) {
             return new Principal("operator", name);
         }
@@ -86,10 +87,10 @@ public final class Bulkhead implements ServletRequestListener {
 
     private record Key(Principal who, Work work) {}
 
-    private final Duration wait;
-    private final Map<Key, Semaphore> shares = new ConcurrentHashMap<>();
+    private final Duration maxWait;
+    private final Map<Key, Semaphore> semaphores = new ConcurrentHashMap<>();
 
-    /** The answer to a sender whose share is in use. */
+    /** The HTTP problem for a principal that already has its maximum of work in progress. */
     public enum Refusal implements ProblemCode {
         /**
          * The sender has too many requests in progress, or its previous file is not stored yet. Nothing
@@ -108,25 +109,25 @@ public final class Bulkhead implements ServletRequestListener {
         }
     }
 
-    /** {@code wait}: how long work waits for a permit before it is refused. */
-    public Bulkhead(Duration wait) {
-        this.wait = wait;
+    /** {@code maxWait}: how long work waits for a permit before it is refused. */
+    public Bulkhead(Duration maxWait) {
+        this.maxWait = maxWait;
     }
 
     /** Acquires a read or write permit for an HTTP request. The permit is released when the request ends. */
     public Permit admit(Principal who, HttpServletRequest request) {
         // A forwarded request passes the security filters again, and must not take a second permit.
-        if (request.getAttribute(PERMIT) instanceof Permit held) {
+        if (request.getAttribute(PERMIT_ATTRIBUTE) instanceof Permit held) {
             return held;
         }
         Permit permit = acquire(who, RequestAuthenticator.isRead(request) ? Work.READ : Work.WRITE);
-        request.setAttribute(PERMIT, permit);
+        request.setAttribute(PERMIT_ATTRIBUTE, permit);
         return permit;
     }
 
     @Override
     public void requestDestroyed(ServletRequestEvent event) {
-        if (event.getServletRequest().getAttribute(PERMIT) instanceof Permit permit) {
+        if (event.getServletRequest().getAttribute(PERMIT_ATTRIBUTE) instanceof Permit permit) {
             permit.close();
         }
     }
@@ -146,9 +147,9 @@ public final class Bulkhead implements ServletRequestListener {
 
     /** Null if no permit comes free in time. */
     private @Nullable Permit tryAcquire(Principal who, Work work) {
-        Semaphore share = shares.computeIfAbsent(new Key(who, work), key -> new Semaphore(work.share, true));
+        Semaphore share = semaphores.computeIfAbsent(new Key(who, work), key -> new Semaphore(work.share, true));
         try {
-            return share.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS) ? new Permit(share) : null;
+            return share.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS) ? new Permit(share) : null;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return null;

@@ -15,8 +15,8 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Gives HTTP requests their own connection pools, with short time-outs. When writes are blocked, workers and write
- * requests exhaust their pools, but reads still get a connection. Thread-safe.
+ * Gives HTTP requests their own connection pools, with short time-outs. When the database blocks writes, background workers and write
+ * requests exhaust their pools, but read requests still get a connection. Thread-safe.
  */
 public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor, AutoCloseable {
 

@@ -8,10 +8,11 @@ import org.springframework.security.authentication.UsernamePasswordAuthenticatio
 import org.springframework.security.core.authority.AuthorityUtils;
 
 /**
- * Who has sent a request to the desk or the operator API.
+ * The logged-in operator behind a request to the operators' web UI or API.
  *
- * @param name the person, which is the same for all their accounts
- * @param authorities the account's present roles and callers, such as {@code reviewer} and {@code caller:shop}
+ * @param name the person's name, which is the same for all their accounts
+ * @param authorities the account's present roles, and the callers (client services) whose refunds it may see, such as {@code reviewer} and
+ *     {@code caller:shop}
  */
 public record AuthenticatedOperator(String name, List<String> authorities) {
 

@@ -17,7 +17,8 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Keeps an operator who is limited to some callers away from all others, at the desk and the operator API. For an operator of {@code shop}:
+ * Keeps an operator whose account is limited to some callers (client services) away from the data of all others, in the web UI
+ * ({@code /desk}) and the operator API. For an operator who is limited to the caller {@code shop}:
  *
  * <ol>
  *   <li>a route that is not listed here is refused, such as the providers' page, the audit log and every new route;
@@ -27,9 +28,9 @@ import org.springframework.web.servlet.HandlerMapping;
  */
 public final class CallerAccessInterceptor implements HandlerInterceptor {
 
-    // The path patterns that a limited operator may use, exactly as the controllers spell them. Add one only if rules 2
-    // and 3 above cover all that it reads and writes.
-    private static final Set<String> ROUTES = Set.of(
+    // The path patterns that a limited operator may use, exactly as the controllers spell them. Add one only if rules 2 and 3 of the class
+    // comment keep it away from other callers' data.
+    private static final Set<String> ALLOWED_ROUTES = Set.of(
             "/desk",
             "/desk/",
             "/desk/news",
@@ -84,16 +85,16 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/operator/v1/batches/{id}/resume",
             "/operator/v1/batches/{id}/cancel");
 
-    // These two lists of /desk/many hold entries of all callers, so a limited operator may not open them.
-    private static final Set<String> SHARED_CAUSES = Set.of("orphans", "events");
+    // Values of the parameter "cause" of /desk/many whose lists mix the entries of all callers, so a limited operator may not open them.
+    private static final Set<String> CROSS_CALLER_CAUSES = Set.of("orphans", "events");
 
     /** Whether this thread serves an operator who may not see all callers. */
     public static boolean isLimited() {
-        return callers() != null;
+        return visibleCallers() != null;
     }
 
     /** The callers that the present operator may see; null if all, or if nobody is logged in. */
-    private static @Nullable Set<String> callers() {
+    private static @Nullable Set<String> visibleCallers() {
         Authentication operator = SecurityContextHolder.getContext().getAuthentication();
         if (operator == null || operator instanceof AnonymousAuthenticationToken) {
             return null;
@@ -109,13 +110,13 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        Set<String> callers = callers();
+        Set<String> callers = visibleCallers();
         if (callers == null) {
             return true;
         }
-        if (!ROUTES.contains(String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)))
-                || values(request, "cause").anyMatch(SHARED_CAUSES::contains)
-                || !values(request, "caller").allMatch(caller -> caller.isEmpty() || callers.contains(caller))) {
+        if (!ALLOWED_ROUTES.contains(String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)))
+                || pathAndParameterValues(request, "cause").anyMatch(CROSS_CALLER_CAUSES::contains)
+                || !pathAndParameterValues(request, "caller").allMatch(caller -> caller.isEmpty() || callers.contains(caller))) {
             throw refusal();
         }
         VisibleCallers.limitTo(callers);
@@ -134,7 +135,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
                 "your account is limited to some callers, and this concerns others; ask a colleague or your administrator");
     }
 
-    private static Stream<String> values(HttpServletRequest request, String name) {
+    private static Stream<String> pathAndParameterValues(HttpServletRequest request, String name) {
         Object inPath = request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> all
                 ? all.get(name)
                 : null;

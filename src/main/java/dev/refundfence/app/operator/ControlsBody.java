@@ -7,17 +7,18 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controls to change, and the reason.
+ * A request to pause or resume sending refunds to a provider, or to change its rate limit.
  *
  * @param sendsPaused True pauses sends, and false resumes them. Give this, the rate limit, or both.
  * @param requestsPerSecond The new rate limit, from 0.001 to 100,000.
- * @param newDatabase Only with a resume: true adopts a database that may have lost commits (see
+ * @param newDatabase Only with a resume: true accepts (adopts) the present database although a failover may have lost its last commits (see
  *     docs/explanation/failover.md).
- * @param transfersChecked Only with {@code new_database}: true says that every bank transfer on the bank's statement is
- *     recorded. Without it the adoption is refused, and names the time from which to check.
- * @param notRestoredSince Only with a resume: repeat {@code heartbeat_gap_from} of the controls to say that the database was not
- *     restored since then. That resumes all providers that wait for this answer (see docs/explanation/failover.md).
- * @param changedAt Only with a resume: the time of the pause that it lifts, as the controls show it.
+ * @param transfersChecked Only with {@code new_database}: true says that every refund by bank transfer on your bank's statement is recorded
+ *     in this database. If that check is needed and missing, the refusal names the time from which to check.
+ * @param notRestoredSince Only with a resume: the {@code heartbeat_gap_from} that GET shows, to confirm that the database was not restored
+ *     from a backup since then. That resumes all providers that were paused until somebody confirms this (see
+ *     docs/explanation/failover.md).
+ * @param changedAt Only with a resume: the {@code changed_at} that GET shows, so that a newer pause is not lifted unseen.
  * @param reason Why, in at most 500 characters.
  */
 public record ControlsBody(
@@ -29,7 +30,8 @@ public record ControlsBody(
         @Nullable String changedAt,
         @Nullable String reason) {
 
-    // The column has three decimal places. The maximum is far above any provider's limit.
+    // In requests per second. The minimum is the least that the database column (three decimals) holds. The maximum is far above any
+    // provider's limit.
     private static final double MIN_RATE = 0.001;
     private static final double MAX_RATE = 100_000;
 
@@ -56,15 +58,15 @@ public record ControlsBody(
 
     @Nullable
     Instant changedAtTime() {
-        return time("changed_at", changedAt);
+        return parseTime("changed_at", changedAt);
     }
 
     @Nullable
     Instant notRestoredSinceTime() {
-        return time("not_restored_since", notRestoredSince);
+        return parseTime("not_restored_since", notRestoredSince);
     }
 
-    private static @Nullable Instant time(String field, @Nullable String text) {
+    private static @Nullable Instant parseTime(String field, @Nullable String text) {
         try {
             return text == null ? null : Instant.parse(text);
         } catch (DateTimeParseException invalid) {

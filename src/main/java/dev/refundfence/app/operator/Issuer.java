@@ -24,12 +24,12 @@ import org.springframework.security.oauth2.jwt.JwtIssuerValidator;
 import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
-/** The parts of Spring Security that depend on the issuer's discovery document. Thread-safe. */
+/** The client registration and token decoders for the operators' OpenID Connect issuer, built from its discovery document. Thread-safe. */
 record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder accessTokens) {
 
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final int LARGEST_KEY_SET = 512 * 1024;
+    private static final int MAX_KEY_SET_BYTES = 512 * 1024;
 
     /** Reads the discovery document (OpenID Connect Discovery, section 4). Throws an unchecked exception if that fails. */
     static Issuer discover(SsoProperties settings) throws MalformedURLException {
@@ -46,7 +46,7 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder a
                         URI.create(String.valueOf(
                                         registration.getProviderDetails().getJwkSetUri()))
                                 .toURL(),
-                        new DefaultResourceRetriever(millis, millis, LARGEST_KEY_SET))
+                        new DefaultResourceRetriever(millis, millis, MAX_KEY_SET_BYTES))
                 .build();
         return new Issuer(
                 registration,
@@ -58,8 +58,8 @@ record Issuer(ClientRegistration registration, JwtDecoder idTokens, JwtDecoder a
             JWKSource<SecurityContext> keys, SsoProperties settings, OAuth2TokenValidator<Jwt> audience) {
         NimbusJwtDecoder decoder = NimbusJwtDecoder.withJwkSource(keys)
                 .jwsAlgorithms(allowed -> allowed.addAll(List.of(SignatureAlgorithm.values())))
-                // Spring replaces a missing iat by one second before exp, so a token would look new just before it
-                // expires. This check sees the claims as they were signed.
+                // Spring replaces a missing iat by one second before exp, so an old token would pass the maximum-age check just before it
+                // expires. This verifier runs before that replacement, and requires iat.
                 .jwtProcessorCustomizer(processor ->
                         processor.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(null, Set.of("sub", "iat"))))
                 .build();

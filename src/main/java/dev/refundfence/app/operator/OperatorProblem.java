@@ -13,15 +13,18 @@ public enum OperatorProblem implements ProblemCode {
      * {@code server.forward-headers-strategy=native}.
      */
     HTTPS_REQUIRED(403, "HTTPS required"),
-    /** A page of another site made the request. Call the API from a program, or use the desk. */
+    /** A page of another site made the request. Call the API from a program, or use the desk (the operators' web UI). */
     ORIGIN_FOREIGN(403, "Foreign origin"),
     /** There were too many attempts to log in. Wait as {@code Retry-After} says. */
     TOO_MANY_LOGINS(429, "Too many logins"),
     /** The operator is unknown, or the password or token is wrong. Check them. */
     CREDENTIALS_INVALID(401, "Credentials invalid"),
-    /** The account lacks the role for this, or is limited to other callers. Ask somebody who may (see docs/how-to/reviews.md). */
+    /**
+     * The account lacks the role for this, or is limited to other callers. Ask an operator who has that access (see
+     * docs/how-to/reviews.md).
+     */
     ROLE_MISSING(403, "Role missing"),
-    /** You proposed this, or asked for this refund, yourself. Another person must approve it. */
+    /** You proposed this decision, or asked for this refund, yourself. Another person must approve it. */
     OWN_RESOLUTION(403, "Own resolution"),
 
     /** The field {@code evidence} is empty. Say what you checked. */
@@ -44,73 +47,73 @@ public enum OperatorProblem implements ProblemCode {
      */
     MOVED_MINOR_INVALID(422, "Moved amount invalid"),
     /**
-     * The refund, payment or proposal has changed since you read it, or has unread evidence. Read it again, and decide
-     * on what you see then.
+     * The refund, payment or proposed decision has changed since you read it, or a provider's report about it is not processed yet. Read it
+     * again, and decide on what you see then.
      */
     REVIEW_CHANGED(409, "Review changed"),
     /**
-     * The operator who proposed or requested this is no longer a {@code reviewer}. If it is right, a reviewer must
+     * The operator who proposed this decision or requested this refund is no longer a {@code reviewer}. If it is right, a reviewer must
      * propose or request it again.
      */
     AUTHOR_REMOVED(409, "Author removed"),
 
     /**
-     * The resolution, or the outflow or case that it names, does not apply in the present state. Read {@code detail},
-     * which says what does.
+     * The chosen resolution does not apply in the present state, or not to the outflow (money paid back) or case (question for operators)
+     * that it names. Read {@code detail}, which says what applies.
      */
     NOT_APPLICABLE(409, "Not applicable"),
     /** This resolution cannot be taken for many refunds at once. Decide each refund by itself. */
     NOT_IN_BULK(409, "Not in bulk"),
     /**
-     * Money that has left the payment is attributed to this refund. Book that outflow, or have two operators dismiss
-     * it.
+     * The resolution assumes that the refund is unpaid, but a payout (outflow) is recorded for it. Confirm the refund as paid, or have two
+     * operators dismiss that outflow.
      */
     OUTFLOW_COUNTS(409, "Outflow counts"),
     /**
-     * Other money that left the payment may have paid this customer already. Wait for its look-up, or decide
-     * {@code already_paid} or {@code both_owed} first.
+     * Another refund, chargeback or transfer may already have paid the customer for the same thing. Wait until the provider has been asked
+     * about it, or decide {@code already_paid} or {@code both_owed} first.
      */
     MAY_BE_PAID(409, "May be paid"),
     /**
-     * A failover may have lost webhooks about the payment, and the provider cannot be asked about them. Close the
-     * webhook gap before a bank transfer (see docs/explanation/failover.md).
+     * A database failover may have lost webhooks about the payment, and the provider cannot be asked about them. Before you refund by bank
+     * transfer, close this webhook gap (see docs/explanation/failover.md).
      */
     WEBHOOK_GAP(409, "Webhook gap"),
     /**
-     * The caller has cancelled the refund after a failover. Book it if the provider has paid it, and otherwise end it with
-     * {@code confirm_nothing_moved}.
+     * The caller has cancelled the refund after a database failover. Confirm it as succeeded if the provider has paid it, and otherwise end
+     * it with {@code confirm_nothing_moved}.
      */
     CANCEL_REQUESTED(409, "Cancel requested"),
-    /** The payment is disputed. A transfer must wait until the dispute is decided. */
+    /** The payment is disputed. A refund by bank transfer must wait until the dispute is decided. */
     PAYMENT_DISPUTED(409, "Payment disputed"),
     /**
-     * The payment must be read at its provider before a bank transfer, and that failed. Try again. If it keeps failing,
-     * check at the provider yourself and use {@code record_transfer}, or {@code confirm_outflow} if the transfer is
-     * proposed already. If the provider shows nothing as captured, the payment is registered with a wrong id.
+     * Before a refund by bank transfer the provider must be asked about the payment, and that call failed. Try again. If it keeps failing,
+     * check at the provider yourself and use {@code record_transfer}, or {@code confirm_outflow} if the transfer is proposed already. If
+     * the provider shows nothing as captured, the payment is registered with a wrong id.
      */
     PAYMENT_UNREAD(409, "Payment could not be read"),
     /**
-     * A send may have been executed since the last look-up, or lost with the database's commits. Use
+     * The provider may have paid the refund since we last asked it, or a database failover may have lost the record of a send. Use
      * {@code look_up_again} first.
      */
     LOOK_UP_FIRST(409, "Look up first"),
     /**
-     * A send may still be executed, the database has just restarted, or a refund must be looked up before it is
-     * rejected. Try again later; for a send, {@code Retry-After} says when.
+     * The provider may still execute an earlier send, the database has just restarted, or the provider must be asked about the refund
+     * before it is rejected. Try again later; for a send, {@code Retry-After} says when.
      */
     TOO_EARLY(409, "Too early"),
     /**
-     * The provider may have forgotten the key, so a send now could be a second refund. Find out at the provider what
+     * The provider may have forgotten our idempotency key, so sending again could pay the refund twice. Find out at the provider what
      * happened, and choose another resolution.
      */
     KEY_TOO_OLD(409, "Key too old"),
     /**
-     * A refund or a person still needs the payment's personal content. Finish what is open, and erase it then (see
-     * docs/how-to/retention.md).
+     * The payment's personal data cannot be erased while something about it is unfinished, such as a refund or a dispute. Finish that, and
+     * erase again (see docs/how-to/retention.md).
      */
     PAYMENT_IN_USE(409, "Payment in use"),
 
-    /** The provider's refund of that id belongs to another refund or payment. Check the id. */
+    /** The given {@code provider_refund_id} belongs to another refund or payment. Check the id. */
     PROVIDER_REFUND_ID_TAKEN(409, "Provider refund id taken"),
     /** The refund's provider is removed or disabled. Configure it again. */
     PROVIDER_UNKNOWN(409, "Provider unknown"),
@@ -119,13 +122,13 @@ public enum OperatorProblem implements ProblemCode {
      */
     DAILY_LIMIT_EXCEEDED(409, "Daily limit exceeded"),
     /**
-     * The resume does not name the present pause. Read the provider's controls again, and repeat their
+     * The resume's {@code changed_at} is missing, or is not that of the present pause. Read the provider's controls again, and repeat their
      * {@code changed_at}.
      */
     PAUSE_CHANGED(409, "Pause changed"),
     /**
      * The database may have lost commits or been restored, another copy of it is in use, or bank transfers must be checked. Read
-     * {@code detail}. A database that may have lost commits is adopted with {@code new_database} (see
+     * {@code detail}. To go on with a database that may have lost commits, resume with {@code new_database} (see
      * docs/explanation/failover.md).
      */
     DATABASE_CHANGED(409, "Database changed"),
@@ -140,11 +143,11 @@ public enum OperatorProblem implements ProblemCode {
      */
     FILE_DOUBTFUL(422, "File doubtful"),
     /**
-     * The settlement file has no statement yet. Wait until its state is {@code done}, or upload it again if it is
+     * The settlement file is not yet compared with our records. Wait until its state is {@code done}, or upload it again if it is
      * {@code interrupted}.
      */
     FILE_NOT_DONE(409, "File not done"),
-    /** No open difference has this {@code digest}. Read the statement again. */
+    /** No unexplained difference between the settlement file and our records has this {@code digest}. Read the file's statement again. */
     DIFFERENCE_CHANGED(409, "Difference changed"),
     /** Other settlement files are being stored. Upload this one again in a minute. */
     TOO_MANY_FILES(429, "Too many files"),

@@ -47,20 +47,20 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
     /** How many logins may wait for the hashing thread. */
     static final int HASHING_QUEUE_SIZE = 8;
 
-    /** After this time both limits allow one more try. */
+    /** After this time the limits per address and per name each allow one more login attempt. */
     public static final Duration RETRY_AFTER = Duration.ofMinutes(1).dividedBy(MAX_FAILURES_PER_NAME);
 
     private static final Logger LOG = LoggerFactory.getLogger(PasswordAuthenticator.class);
-    private static final String BCRYPT = "{bcrypt}";
-    private static final String PLAIN = "{noop}";
+    private static final String BCRYPT_PREFIX = "{bcrypt}";
+    private static final String PLAIN_TEXT_PREFIX = "{noop}";
 
     private final Map<String, Operator> operators;
-    private final int highestCost;
+    private final int highestBcryptCost;
     private final BiPredicate<String, String> bcrypt;
     private final TimeMeter clock;
     private final String salt = UUID.randomUUID().toString();
 
-    private final ExecutorService hashing = new ThreadPoolExecutor(
+    private final ExecutorService hashingExecutor = new ThreadPoolExecutor(
             1,
             1,
             0,
@@ -68,13 +68,13 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
             new ArrayBlockingQueue<>(HASHING_QUEUE_SIZE),
             Thread.ofPlatform().name("password-hashing").daemon().factory());
 
-    private final Cache<String, Bucket> failures = Caffeine.newBuilder()
+    private final Cache<String, Bucket> failedLoginBuckets = Caffeine.newBuilder()
             .maximumSize(50_000)
             .expireAfterAccess(Duration.ofMinutes(2))
             .build();
 
-    // Digests of verified passwords, by address and name, because HTTP Basic sends the password with every request.
-    private final Cache<String, String> verified = Caffeine.newBuilder()
+    // Digests of verified passwords, by address and name, so that bcrypt need not run for every HTTP Basic request.
+    private final Cache<String, String> verifiedPasswordDigests = Caffeine.newBuilder()
             .maximumSize(1_000)
             .expireAfterWrite(Duration.ofHours(12))
             .build();
@@ -93,8 +93,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         this.operators = operators.stream()
                 .collect(Collectors.toUnmodifiableMap(
                         operator -> operator.name().toLowerCase(Locale.ROOT), operator -> operator));
-        this.highestCost =
-                operators.stream().mapToInt(PasswordAuthenticator::cost).max().orElse(0);
+        this.highestBcryptCost =
+                operators.stream().mapToInt(PasswordAuthenticator::bcryptCost).max().orElse(0);
         this.bcrypt = bcrypt;
         this.clock = clock;
     }
@@ -108,23 +108,23 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
     public Operator check(String typedName, String password, String address) {
         String name = typedName.toLowerCase(Locale.ROOT);
         Operator operator = operators.get(name);
-        String given = digest(PLAIN + password);
-        // A {noop} password is a generated secret and cannot be guessed. So it bypasses the limits, and strangers
-        // cannot lock its owner out.
+        String given = digest(PLAIN_TEXT_PREFIX + password);
+        // A {noop} password is a generated secret and cannot be guessed. So a correct one bypasses the failed-login limits, and an
+        // attacker's wrong guesses cannot lock its owner out.
         if (given.equals(digest(operator == null ? "" : operator.password())) && operator != null) {
             return operator;
         }
         String login = address + " " + name;
-        Bucket byAddress = bucket(network(address), MAX_FAILURES_PER_ADDRESS);
+        Bucket byAddress = failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS);
         Bucket byName;
         synchronized (this) {
-            // Charge the address's limit before comparing with the cache, or the cache would allow unlimited guesses.
+            // Count this as a failure of the address until it succeeds, or guesses against the cached password would be unlimited.
             consumeOrThrow(byAddress);
-            if (given.equals(verified.getIfPresent(login)) && operator != null) {
+            if (given.equals(verifiedPasswordDigests.getIfPresent(login)) && operator != null) {
                 byAddress.addTokens(1);
                 return operator;
             }
-            byName = bucket(digest(name), MAX_FAILURES_PER_NAME);
+            byName = failureBucket(digest(name), MAX_FAILURES_PER_NAME);
             consumeOrThrow(byName);
         }
         if (!matchesOnHashingThread(operator, password) || operator == null) {
@@ -132,7 +132,7 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
             LOG.warn("login_failed: {}", operator == null ? "an unknown name" : operator.name());
             throw new BadCredentialsException("unknown name or wrong password");
         }
-        verified.put(login, given);
+        verifiedPasswordDigests.put(login, given);
         byAddress.addTokens(1);
         byName.addTokens(1);
         return operator;
@@ -156,35 +156,38 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
      * address has reached its limit.
      */
     public boolean beginSignOn(String address) {
-        return bucket(network(address), MAX_FAILURES_PER_ADDRESS).tryConsume(1);
+        return failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS).tryConsume(1);
     }
 
     public void signOnSucceeded(String address) {
-        bucket(network(address), MAX_FAILURES_PER_ADDRESS).addTokens(1);
+        failureBucket(subscriberNetwork(address), MAX_FAILURES_PER_ADDRESS).addTokens(1);
     }
 
     private boolean matchesOnHashingThread(@Nullable Operator operator, String password) {
         try {
-            return highestCost > 0
-                    && CompletableFuture.supplyAsync(() -> matches(operator, password), hashing)
+            return highestBcryptCost > 0
+                    && CompletableFuture.supplyAsync(() -> matches(operator, password), hashingExecutor)
                             .join();
         } catch (RejectedExecutionException queueIsFull) {
             throw new TooManyLoginsException();
         }
     }
 
-    /** Every failure costs as much as the costliest hash, so timing does not reveal whether the name exists. */
+    /**
+     * Tests the password. Every failure takes as long as the slowest configured bcrypt hash, so timing does not reveal whether the name
+     * exists.
+     */
     private boolean matches(@Nullable Operator operator, String password) {
-        if (operator == null || cost(operator) == 0) {
-            dummyHash(password, highestCost);
+        if (operator == null || bcryptCost(operator) == 0) {
+            dummyHash(password, highestBcryptCost);
             return false;
         }
-        if (bcrypt.test(password, operator.password().substring(BCRYPT.length()))) {
+        if (bcrypt.test(password, operator.password().substring(BCRYPT_PREFIX.length()))) {
             return true;
         }
         // Pad the time up to that of the costliest hash. Each cost step doubles the work, so these hashes add up to the
         // difference.
-        for (int cost = cost(operator); cost < highestCost; cost++) {
+        for (int cost = bcryptCost(operator); cost < highestBcryptCost; cost++) {
             dummyHash(password, cost);
         }
         return false;
@@ -195,8 +198,8 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
     }
 
     /** The bcrypt cost of the password, such as 12 in <code>{bcrypt}$2y$12$…</code>; zero for a plain secret. */
-    private static int cost(Operator operator) {
-        return operator.password().startsWith(BCRYPT)
+    private static int bcryptCost(Operator operator) {
+        return operator.password().startsWith(BCRYPT_PREFIX)
                 ? Integer.parseInt(operator.password().split("\\$", -1)[2])
                 : 0;
     }
@@ -205,12 +208,12 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
      * Reduces an IPv6 address to its /64, which one subscriber owns. Takes the format of {@code
      * InetAddress.getHostAddress}.
      */
-    private static String network(String address) {
+    private static String subscriberNetwork(String address) {
         return address.replaceFirst("^((?:\\p{XDigit}+:){4}).*", "$1");
     }
 
-    private Bucket bucket(String key, int perMinute) {
-        return failures.get(
+    private Bucket failureBucket(String key, int perMinute) {
+        return failedLoginBuckets.get(
                 key,
                 absent -> Bucket.builder()
                         .withCustomTimePrecision(clock)
@@ -224,13 +227,13 @@ public final class PasswordAuthenticator implements AuthenticationProvider, Auto
         }
     }
 
-    /** Salted, so that comparison timing reveals nothing about the text. */
+    /** A salted SHA-256, so that comparison timing reveals nothing about the text. */
     private String digest(String text) {
         return Sha256.hex(salt + text);
     }
 
     @Override
     public void close() {
-        hashing.shutdown();
+        hashingExecutor.shutdown();
     }
 }

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses and resumes a provider, sets its rate limit, and adopts the database after a failover. The controller checks
- * the operator's role. Refusals are thrown as {@link ProblemException}. Thread-safe.
+ * Pauses and resumes sending refunds to a provider, and sets its rate limit. A resume can also adopt the database: an operator accepts it
+ * although a failover or restore may have lost its last commits. The controller checks the operator's role. Refusals are thrown as
+ * {@link ProblemException}. Thread-safe.
  */
 public final class ProviderService {
 
@@ -24,24 +25,24 @@ public final class ProviderService {
 
     private final Providers providers;
     private final ProviderControls controls;
-    private final FailoverMonitor database;
+    private final FailoverMonitor failoverMonitor;
 
-    public ProviderService(Providers providers, ProviderControls controls, FailoverMonitor database) {
+    public ProviderService(Providers providers, ProviderControls controls, FailoverMonitor failoverMonitor) {
         this.providers = providers;
         this.controls = controls;
-        this.database = database;
+        this.failoverMonitor = failoverMonitor;
     }
 
     public void pause(String provider, String reason, String operator) {
         change(provider, new ControlsBody(true, null, null, null, null, null, reason), operator);
     }
 
-    /** Lifts the pause whose {@code changedAt} is {@code seen}. Does not adopt a database. */
+    /** Resumes sends. Refused if the pause's {@code changedAt} is no longer {@code seen}, or if the database may have lost commits. */
     public void resume(String provider, Instant seen, String reason, String operator) {
         change(provider, new ControlsBody(false, null, null, null, null, seen.toString(), reason), operator);
     }
 
-    /** Records a top-up of the balance at the provider. The refunds that waited for it are sent later, in the background. */
+    /** Records that money was added to our balance at the provider. Refunds that waited for funds are then sent in the background. */
     public void reportTopUp(String provider, @Nullable String reason, String operator) {
         requireKnown(provider);
         controls.reportTopUp(
@@ -54,11 +55,11 @@ public final class ProviderService {
         ProviderControl.Change change = body.change();
         ProviderControl.AuditInfo by = new ProviderControl.AuditInfo(operator, body.validReason());
         if (body.isResume()) {
-            decideAboutDatabase(before, body, by);
+            applyDatabaseDecision(before, body, by);
         }
         ProviderControl changed = controls.change(provider, change, by);
         if (changed == null) {
-            throw pauseChanged();
+            throw pauseChangedProblem();
         }
         LOG.info(
                 "Controls of {} changed: paused {}, {} requests a second",
@@ -70,16 +71,18 @@ public final class ProviderService {
 
     /** The open question whether the database was restored from a backup, which stops all sends; null if none. */
     public @Nullable RestoreQuestion restoreQuestion() {
-        return database.restoreQuestion();
+        return failoverMonitor.restoreQuestion();
     }
 
-    /** Records that the database was not restored since {@code since}, which resumes the providers paused for that. */
+    /**
+     * Records that the database was not restored from a backup after {@code since}, and resumes the providers paused until that was known.
+     */
     public void confirmNotRestored(Instant since, @Nullable String reason, String operator) {
         try {
-            if (!database.confirmNotRestored(
+            if (!failoverMonitor.confirmNotRestored(
                     since, new ProviderControl.AuditInfo(operator, ResolutionBody.requireText("reason", reason)))) {
-                throw database.isUnadopted()
-                        ? databaseAwaitsDecision()
+                throw failoverMonitor.isUnadopted()
+                        ? databaseDecisionNeededProblem()
                         : new ProblemException(
                                 OperatorProblem.PAUSE_CHANGED,
                                 "not_restored_since: no question about a restore is open; it may be answered already");
@@ -92,25 +95,25 @@ public final class ProviderService {
         LOG.warn("an operator has said that the database was not restored since {}", since);
     }
 
-    // Before a resume: adopts the database, or confirms that it was not restored, as the body asks. Without either,
-    // refuses the resume while the database awaits that decision, because no send could begin anyway.
-    private void decideAboutDatabase(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
+    // Runs before a resume. As the body asks, accepts a database that may have lost commits, or confirms that it was not restored. If one
+    // of these is needed and the body has neither, refuses the resume, because no send could begin anyway.
+    private void applyDatabaseDecision(ProviderControl before, ControlsBody body, ProviderControl.AuditInfo by) {
         Instant notRestoredSince = body.notRestoredSinceTime();
-        // Check the pause first: an adoption or a confirmation also lifts pauses, and cannot be undone.
+        // First check that the operator saw the current pause, because both decisions below lift pauses and cannot be undone.
         if ((body.adoptsDatabase() || notRestoredSince != null) && before.hasUnseenPause(body.changedAtTime())) {
-            throw pauseChanged();
+            throw pauseChangedProblem();
         }
         if (body.adoptsDatabase()) {
-            adopt(by, body.hasCheckedTransfers());
+            acceptPossibleDataLoss(by, body.hasCheckedTransfers());
         } else if (notRestoredSince != null) {
             confirmNotRestored(notRestoredSince, by.reason(), by.operator());
-        } else if (database.isUnadopted()) {
-            throw databaseAwaitsDecision();
+        } else if (failoverMonitor.isUnadopted()) {
+            throw databaseDecisionNeededProblem();
         }
     }
 
-    private ProblemException databaseAwaitsDecision() {
-        RestoreQuestion question = database.restoreQuestion();
+    private ProblemException databaseDecisionNeededProblem() {
+        RestoreQuestion question = failoverMonitor.restoreQuestion();
         return new ProblemException(
                 OperatorProblem.DATABASE_CHANGED,
                 question == null
@@ -124,9 +127,9 @@ public final class ProviderService {
                                 + " (--new-database)");
     }
 
-    private void adopt(ProviderControl.AuditInfo by, boolean transfersChecked) {
+    private void acceptPossibleDataLoss(ProviderControl.AuditInfo by, boolean transfersChecked) {
         try {
-            switch (database.adopt(by, transfersChecked)) {
+            switch (failoverMonitor.adopt(by, transfersChecked)) {
                 case UNADOPTED, RESTORE_SUSPECTED -> LOG.warn("the database is adopted");
                 case INTACT ->
                     throw StrictJson.invalid(
@@ -145,14 +148,14 @@ public final class ProviderService {
         }
     }
 
-    private static ProblemException pauseChanged() {
+    private static ProblemException pauseChangedProblem() {
         return new ProblemException(
                 OperatorProblem.PAUSE_CHANGED,
                 "changed_at is missing or not that of the present pause: read the provider's controls, see why sends"
                         + " are paused, and repeat their changed_at");
     }
 
-    // The provider's controls, or a 404. A provider that is no longer configured is found if it has stored controls, so
+    // The provider's pause state and rate limit, or a 404. A provider that is no longer configured is found if it has stored controls, so
     // that its pause can still be lifted.
     public ProviderControl requireKnown(String provider) {
         ProviderControl now = controls.get(provider);

@@ -39,44 +39,44 @@ public final class RefundRequestService {
             @Nullable String detail) {}
 
     /** Requests the refund, which then waits for another operator's approval. A dry run stores nothing. */
-    public RequestResult request(OperatorRefund line, boolean dryRun, String operator) {
-        if (!VisibleCallers.isVisible(line.caller())) {
+    public RequestResult request(OperatorRefund refund, boolean dryRun, String operator) {
+        if (!VisibleCallers.isVisible(refund.caller())) {
             throw CallerAccessInterceptor.refusal();
         }
         var refundRequest = new RefundRequest(
-                line.caller(),
-                line.operationKey(),
-                line.paymentId(),
-                line.amountMinor(),
-                line.currency(),
-                line.reason(),
+                refund.caller(),
+                refund.operationKey(),
+                refund.paymentId(),
+                refund.amountMinor(),
+                refund.currency(),
+                refund.reason(),
                 null);
         return switch (RefundRequestValidator.parse(refundRequest)) {
             case RefundRequestValidator.Refused wrong ->
-                refused(line, wrong.code().word(), wrong.message());
+                refused(refund, wrong.code().word(), wrong.message());
             case RefundRequestValidator.Parsed(ValidRefundRequest request) ->
                 result(
-                        line,
+                        refund,
                         dryRun ? requests.intake().preview(request, operator) : requests.accept(request, operator));
         };
     }
 
-    private static RequestResult result(OperatorRefund line, AcceptAnswer answer) {
+    private static RequestResult result(OperatorRefund refund, AcceptAnswer answer) {
         return switch (answer) {
             case AcceptAnswer.Accepted now ->
-                new RequestResult(line.caller(), line.operationKey(), "accepted", null, null);
+                new RequestResult(refund.caller(), refund.operationKey(), "accepted", null, null);
             case AcceptAnswer.AlreadyAccepted before ->
-                new RequestResult(line.caller(), line.operationKey(), "already_accepted", null, null);
-            case AcceptAnswer.Refused refusal -> refused(line, refusal.code().word(), refusal.message());
+                new RequestResult(refund.caller(), refund.operationKey(), "already_accepted", null, null);
+            case AcceptAnswer.Refused refusal -> refused(refund, refusal.code().word(), refusal.message());
             case AcceptAnswer.Conflict conflict ->
                 refused(
-                        line,
+                        refund,
                         "operation_key_conflict",
                         "operation_key was used for another refund; a new one needs its own");
         };
     }
 
-    private static RequestResult refused(OperatorRefund line, String code, String detail) {
-        return new RequestResult(line.caller(), line.operationKey(), "refused", code, detail);
+    private static RequestResult refused(OperatorRefund refund, String code, String detail) {
+        return new RequestResult(refund.caller(), refund.operationKey(), "refused", code, detail);
     }
 }

@@ -11,18 +11,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a proposed resolution. The operator's name comes from the login, never from the body.
+ * An operator's decision (resolution) about a refund or payment, which may need a second operator's approval. The operator's name comes
+ * from the login, never from the body.
  *
  * @param resolution What is decided: one of the {@code choices} that were shown (see docs/how-to/reviews.md).
- * @param version The version that you saw when you looked at the refund or payment.
+ * @param version The {@code version} that was shown with the refund or payment. The decision is refused if that has changed.
  * @param evidence What you checked, in at most 500 characters.
  * @param reason Why, in at most 500 characters.
  * @param providerRefundId Only for {@code confirm_succeeded}: the provider's refund that moved the money.
  * @param movedMinor The amount that moved. Only for {@code record_transfer}, for {@code confirm_succeeded} if it is not
  *     the requested one, and for {@code close_dispute} if the dispute was lost.
  * @param movedCurrency Only for {@code confirm_succeeded}: the currency of that amount, if it is not the requested one.
- * @param outflow Only for {@code already_paid}, {@code confirm_outflow} and {@code dismiss_outflow}: the outflow's id.
- * @param caseId Only for {@code accept_difference}: the case's id.
+ * @param outflow Only for {@code already_paid}, {@code confirm_outflow} and {@code dismiss_outflow}: the id of the outflow (a refund,
+ *     chargeback or transfer) that is meant.
+ * @param caseId Only for {@code accept_difference}: the id of the case (an open question about the payment's money) to close.
  * @param disputeId Only for {@code close_dispute}: the id of one of the {@code open_disputes}.
  */
 public record ResolutionBody(
@@ -38,27 +40,27 @@ public record ResolutionBody(
         @Nullable String disputeId) {
 
     /**
-     * The limit of evidence and reason, in characters: enough for a reference and a sentence, and short enough to
+     * The maximum length of the fields evidence and reason, in characters: enough for a reference and a sentence, and short enough to
      * discourage pasting secrets.
      */
     static final int MAX_TEXT_LENGTH = 500;
 
     private static final int MAX_ID_LENGTH = 255;
 
-    /** For a resolution that names no refund id, amount, outflow, case or dispute. */
+    /** A body with only the four mandatory fields, for resolutions that need no id or amount. */
     public static ResolutionBody withoutDetails(
             @Nullable String resolution, String version, @Nullable String evidence, @Nullable String reason) {
         return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null, null);
     }
 
-    /** Throws a {@link ProblemException} that names the first field which is missing or malformed. */
+    /** Validates the body and converts it. Throws a {@link ProblemException} that names the first missing or malformed field. */
     public Proposal proposal(Subject subject, String operator) {
         Resolution wanted = parseResolution();
         if (version == null || !version.matches("[0-9a-f]{32}")) {
             throw StrictJson.invalid(
                     "version must be the version that you saw when you looked at the refund or payment");
         }
-        Proposal.Details details = details(wanted);
+        Proposal.Details details = validDetails(wanted);
         var grounds = new Proposal.Justification(requireText("evidence", evidence), requireText("reason", reason));
         try {
             return new Proposal(subject, version, wanted, details, grounds, operator);
@@ -75,7 +77,7 @@ public record ResolutionBody(
                         + Stream.of(Resolution.values()).map(Resolution::word).collect(Collectors.joining(", "))));
     }
 
-    private Proposal.Details details(Resolution wanted) {
+    private Proposal.Details validDetails(Resolution wanted) {
         if (wanted == Resolution.CONFIRM_SUCCEEDED) {
             requireProviderRefundId();
         }

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes operators' decisions to {@link Resolutions}, which checks and applies them. Refusals are thrown as
+ * Passes operators' decisions about refunds and payments to {@link Resolutions}, which checks and applies them. Refusals are thrown as
  * {@link ProblemException}. Thread-safe.
  */
 public final class ReviewService {
@@ -20,11 +20,11 @@ public final class ReviewService {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewService.class);
 
     private final Resolutions resolutions;
-    private final Resolutions.DecisionMode manner;
+    private final Resolutions.DecisionMode mode;
 
-    public ReviewService(Resolutions resolutions, Resolutions.DecisionMode manner) {
+    public ReviewService(Resolutions resolutions, Resolutions.DecisionMode mode) {
         this.resolutions = resolutions;
-        this.manner = manner;
+        this.mode = mode;
     }
 
     /** A copy for a request that decides many refunds at once, in which some resolutions are not allowed. */
@@ -36,20 +36,20 @@ public final class ReviewService {
     public record Outcome(long id, String status) {}
 
     public ReviewState standing(Subject subject) {
-        ReviewState standing = resolutions.reviewState(subject);
-        if (standing == null) {
+        ReviewState state = resolutions.reviewState(subject);
+        if (state == null) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund or payment");
         }
-        return standing;
+        return state;
     }
 
     public Outcome resolve(Subject subject, ResolutionBody body, String operator) {
-        return outcome(resolutions.propose(body.proposal(subject, operator), manner));
+        return outcome(resolutions.propose(body.proposal(subject, operator), mode));
     }
 
-    /** {@code effect} is the effect on the money, as it was shown to the approver. */
+    /** Approves another operator's proposed decision. {@code effect} must repeat the text, shown to the approver, of what it does. */
     public Outcome approve(long id, String effect, String operator) {
-        return outcome(resolutions.approve(id, effect, operator, manner));
+        return outcome(resolutions.approve(id, effect, operator, mode));
     }
 
     public Outcome reject(long id, @Nullable String reason, String operator) {
@@ -68,7 +68,7 @@ public final class ReviewService {
         return outcome;
     }
 
-    /** A refusal as the API and the desk report it. */
+    /** Converts the store's refusal of a decision into the HTTP problem that the operator sees. */
     public static ProblemException problem(ResolutionAnswer.Refused refused) {
         ProblemCode code = refused.obstacle() == ResolutionAnswer.Obstacle.NOT_FOUND
                 ? RequestProblem.NOT_FOUND

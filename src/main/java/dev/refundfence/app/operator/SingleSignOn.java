@@ -55,14 +55,15 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 
 /**
- * Connects Spring Security to the issuer, and turns its tokens into people and roles (docs/how-to/single-sign-on.md). The issuer is
- * first asked when somebody logs in, so refunds go on without it. Each refusal is a {@link ProblemException}. Thread-safe.
+ * Connects Spring Security to the OpenID Connect issuer, and turns its tokens into operators and their roles
+ * (docs/how-to/single-sign-on.md). The issuer is first asked when somebody logs in, so refunds go on while it is down. Each refusal is a
+ * {@link ProblemException}. Thread-safe.
  */
 public final class SingleSignOn {
 
     public static final String REGISTRATION = "sso";
 
-    /** The path that sends the browser to the issuer, if {@link #REGISTRATION} follows it. */
+    /** With a slash and {@link #REGISTRATION} appended, the path that redirects the browser to the issuer. */
     public static final String AUTHORIZATION = "/desk/login/oauth2";
 
     /** The path to which the issuer returns the browser. */
@@ -79,13 +80,13 @@ public final class SingleSignOn {
     private final SsoProperties settings;
     private final SsoAccounts accounts;
     private final RestClient tokenEndpoint;
-    private final OidcUserService users = new OidcUserService();
+    private final OidcUserService oidcUserService = new OidcUserService();
 
     private volatile @Nullable Issuer issuer;
-    private volatile long nextDiscovery = System.nanoTime();
+    private volatile long nextDiscoveryNanos = System.nanoTime();
 
     /**
-     * What a desk session keeps of a login.
+     * What a session of the operators' web UI keeps of a login.
      *
      * @param scopes the OAuth scopes that were granted
      * @param receivedAt when the issuer answered, by this machine's clock
@@ -118,8 +119,8 @@ public final class SingleSignOn {
                 .build();
         var userInfo = new DefaultOAuth2UserService();
         userInfo.setRestOperations(new RestTemplate(requests));
-        users.setOauth2UserService(userInfo);
-        users.setRetrieveUserInfo(request -> needsUserInfo(request, settings));
+        oidcUserService.setOauth2UserService(userInfo);
+        oidcUserService.setRetrieveUserInfo(request -> needsUserInfo(request, settings));
     }
 
     private static boolean needsUserInfo(OidcUserRequest request, SsoProperties settings) {
@@ -143,10 +144,10 @@ public final class SingleSignOn {
                 .loginProcessingUrl(CALLBACK)
                 .authorizationEndpoint(endpoint -> endpoint.authorizationRequestResolver(resolver))
                 .tokenEndpoint(endpoint -> endpoint.accessTokenResponseClient(tokens))
-                .userInfoEndpoint(endpoint -> endpoint.oidcUserService(users));
+                .userInfoEndpoint(endpoint -> endpoint.oidcUserService(oidcUserService));
     }
 
-    /** The desk's client registration at the issuer. The first call reads the issuer's discovery document. */
+    /** This application's client registration at the issuer. The first call reads the issuer's discovery document. */
     public ClientRegistration registration() {
         return issuer().registration();
     }
@@ -159,7 +160,7 @@ public final class SingleSignOn {
     public Grant grant(OidcUser user, OAuth2AuthorizedClient client) {
         OAuth2RefreshToken refresh = client.getRefreshToken();
         if (refresh == null) {
-            throw loggedRefusal("the issuer gave no refresh token, so your roles could not be checked again; your"
+            throw loggedCredentialsInvalid("the issuer gave no refresh token, so your roles could not be checked again; your"
                     + " administrator must allow that grant for this client, and ask for it in refunds.sso.scopes"
                     + " (offline_access) or refunds.sso.authorization-parameters");
         }
@@ -167,22 +168,22 @@ public final class SingleSignOn {
         Set<String> granted = client.getAccessToken().getScopes();
         Set<String> scopes = new HashSet<>(granted.isEmpty() ? settings.scopes() : granted);
         scopes.add("openid");
-        return new Grant(claims(user.getClaims()), refresh.getTokenValue(), scopes, Instant.now());
+        return new Grant(validClaims(user.getClaims()), refresh.getTokenValue(), scopes, Instant.now());
     }
 
     /** Logs why a login has failed, in the issuer's or Spring Security's words, and returns the problem to show. */
     public static ProblemException failedLogin(RuntimeException failure) {
         LOG.warn("login_failed: the single sign-on ended with {}", describe(failure));
-        return refusal(
+        return credentialsInvalid(
                 "the single sign-on did not confirm this login; try again, and then ask your administrator to read the log");
     }
 
-    /** Whether the issuer must be asked again before this grant is used. */
+    /** Whether the grant is older than {@code refunds.sso.max-age}, so that its roles must be fetched from the issuer again. */
     public boolean needsRefresh(Grant grant) {
         return Duration.between(grant.receivedAt(), Instant.now()).abs().compareTo(settings.maxAge()) > 0;
     }
 
-    /** Asks the issuer for the account's present roles. The problem is {@code CREDENTIALS_INVALID} if the session must end. */
+    /** Asks the issuer for the account's present roles. Throws {@code CREDENTIALS_INVALID} if the session must end. */
     public Grant refresh(Grant old) {
         var tokens = new RestClientRefreshTokenTokenResponseClient();
         tokens.setRestClient(tokenEndpoint);
@@ -196,34 +197,34 @@ public final class SingleSignOn {
             Map<String, Object> idClaims = response.getAdditionalParameters().get("id_token") instanceof String token
                     ? decode(idTokens(), token).getClaims()
                     : Map.of("sub", old.claims().subject(), "iat", Instant.now().truncatedTo(ChronoUnit.SECONDS));
-            OidcUser user = users.loadUser(new OidcUserRequest(
+            OidcUser user = oidcUserService.loadUser(new OidcUserRequest(
                     registration(), response.getAccessToken(), new OidcIdToken("verified", null, null, idClaims)));
-            Claims claims = claims(user.getClaims());
+            Claims claims = validClaims(user.getClaims());
             if (!claims.subject().equals(old.claims().subject())
                     || !claims.person().equals(old.claims().person())) {
-                throw refusal("the issuer named another account or person");
+                throw credentialsInvalid("the issuer named another account or person");
             }
             OAuth2RefreshToken next = response.getRefreshToken();
             return new Grant(
                     claims, next == null ? old.refreshToken() : next.getTokenValue(), old.scopes(), Instant.now());
         } catch (OAuth2AuthorizationException e) {
             throw e.getError().getErrorCode().equals(OAuth2ErrorCodes.INVALID_GRANT)
-                    ? refusal(describe(e))
-                    : unavailable(describe(e));
+                    ? credentialsInvalid(describe(e))
+                    : issuerUnavailable(describe(e));
         } catch (OAuth2AuthenticationException | IllegalArgumentException e) {
-            throw unavailable(describe(e));
+            throw issuerUnavailable(describe(e));
         }
     }
 
     /** Verifies an access token for the operator API: signature, issuer, audience and age. */
     public Jwt decodeAccessToken(String token) {
         if (settings.audience().isEmpty()) {
-            throw refusal("no token is accepted, because refunds.sso.audience is not set; give a name and a password");
+            throw credentialsInvalid("no token is accepted, because refunds.sso.audience is not set; give a name and a password");
         }
         Jwt verified = decode(issuer().accessTokens(), token);
         Instant issued = Objects.requireNonNull(verified.getIssuedAt());
         if (issued.plus(settings.maxAge()).isBefore(Instant.now())) {
-            throw refusal("this token is older than " + settings.maxAge().toSeconds()
+            throw credentialsInvalid("this token is older than " + settings.maxAge().toSeconds()
                     + " seconds (refunds.sso.max-age); get a new one");
         }
         return verified;
@@ -231,41 +232,41 @@ public final class SingleSignOn {
 
     /** The operator who sent an access token that {@link #decodeAccessToken} has verified. */
     public AuthenticatedOperator login(Jwt accessToken) {
-        return login(claims(accessToken.getClaims()));
+        return login(validClaims(accessToken.getClaims()));
     }
 
     /** The operator with these claims, less any role or caller that a newer token of the account lacks. */
     public AuthenticatedOperator login(Claims claims) {
         List<String> authorities = accounts.rolesStillHeld(claims);
         if (authorities == null) {
-            throw refusal(
+            throw credentialsInvalid(
                     "this account has worked here as another person; your administrator must release it (docs/how-to/single-sign-on.md)");
         }
         return new AuthenticatedOperator(claims.person(), authorities);
     }
 
-    /** The {@link AuthenticatedOperator#authorities} of all accounts of this person, as last seen. */
+    /** The {@link AuthenticatedOperator#authorities} of all accounts of this person, according to each account's newest token. */
     public Set<String> rolesOf(String person) {
         return settings.isOn() ? accounts.rolesOf(person) : Set.of();
     }
 
-    private Claims claims(Map<String, Object> token) {
+    private Claims validClaims(Map<String, Object> token) {
         String claim = settings.personClaim();
         Object named = token.get(claim);
         String person = named instanceof String || named instanceof Number ? named.toString() : "";
         if (!person.matches(Operator.NAME)) {
-            throw loggedRefusal("the token's claim " + claim + " names the person (refunds.sso.person-claim), and "
+            throw loggedCredentialsInvalid("the token's claim " + claim + " names the person (refunds.sso.person-claim), and "
                     + Operator.NAME_RULE);
         }
         if (claim.equals("email")
                 && !String.valueOf(token.get("email_verified")).equals("true")) {
-            throw loggedRefusal("the token does not say that its e-mail address is verified (email_verified)");
+            throw loggedCredentialsInvalid("the token does not say that its e-mail address is verified (email_verified)");
         }
         // A token that is dated in the future would count as the newest, so later tokens could not remove its roles.
         if (!(token.get("sub") instanceof String subject
                 && token.get("iat") instanceof Instant issued
                 && issued.isBefore(Instant.now().plus(CLOCK_SKEW)))) {
-            throw loggedRefusal("the token needs the claims sub and iat, and iat must not be in the future");
+            throw loggedCredentialsInvalid("the token needs the claims sub and iat, and iat must not be in the future");
         }
         Collection<?> groups = groups(token);
         return new Claims(
@@ -275,7 +276,7 @@ public final class SingleSignOn {
                 issued);
     }
 
-    // An empty list takes the account's roles away. A missing claim says nothing about them, so it is refused.
+    // An empty groups claim takes the account's roles away. A missing one says nothing about the roles, so the login is refused.
     private Collection<?> groups(Map<String, Object> token) {
         String claim = settings.groupsClaim();
         Object groups = token.get(claim);
@@ -283,7 +284,7 @@ public final class SingleSignOn {
             return groups instanceof Collection<?> several ? several : List.of(groups);
         }
         boolean isOverage = token.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(claim);
-        throw loggedRefusal("the issuer did not send the claim " + claim + " (refunds.sso.groups-claim); "
+        throw loggedCredentialsInvalid("the issuer did not send the claim " + claim + " (refunds.sso.groups-claim); "
                 + (isOverage
                         ? "Entra ID leaves it out for people in too many groups, so your administrator must limit it to"
                                 + " the groups that are assigned to this application, or use app roles"
@@ -294,13 +295,13 @@ public final class SingleSignOn {
         try {
             return decoder.decode(token);
         } catch (BadJwtException e) {
-            throw refusal("the token is refused: " + describe(e));
+            throw credentialsInvalid("the token is refused: " + describe(e));
         } catch (JwtException e) {
-            // The key source refuses to reload its keys so soon. So they are fresh, and the token's key is not among
-            // them.
+            // RateLimitReachedException means that the issuer's keys were loaded just now and lack the token's key. That is the token's
+            // fault, and no outage of the issuer.
             throw e.getCause() instanceof RateLimitReachedException
-                    ? refusal("the token's key is unknown")
-                    : unavailable("its keys cannot be read: " + describe(e));
+                    ? credentialsInvalid("the token's key is unknown")
+                    : issuerUnavailable("its keys cannot be read: " + describe(e));
         }
     }
 
@@ -308,14 +309,14 @@ public final class SingleSignOn {
         Issuer known = issuer;
         if (known == null) {
             // Anybody can trigger a discovery by starting a login, so a failed one is not retried at once.
-            if (System.nanoTime() - nextDiscovery < 0) {
-                throw unavailable();
+            if (System.nanoTime() - nextDiscoveryNanos < 0) {
+                throw issuerUnavailable();
             }
             try {
                 known = Issuer.discover(settings);
             } catch (RuntimeException | MalformedURLException e) {
-                nextDiscovery = System.nanoTime() + DISCOVERY_RETRY_DELAY.toNanos();
-                throw unavailable(describe(NestedExceptionUtils.getMostSpecificCause(e)));
+                nextDiscoveryNanos = System.nanoTime() + DISCOVERY_RETRY_DELAY.toNanos();
+                throw issuerUnavailable(describe(NestedExceptionUtils.getMostSpecificCause(e)));
             }
             issuer = known;
         }
@@ -332,21 +333,21 @@ public final class SingleSignOn {
         return StringUtils.truncate(text.replaceAll("\\p{Cntrl}", " "), MAX_ERROR_LENGTH);
     }
 
-    private static ProblemException loggedRefusal(String why) {
+    private static ProblemException loggedCredentialsInvalid(String why) {
         LOG.warn("login_failed: {}", why);
-        return refusal(why);
+        return credentialsInvalid(why);
     }
 
-    private static ProblemException refusal(String why) {
+    private static ProblemException credentialsInvalid(String why) {
         return new ProblemException(OperatorProblem.CREDENTIALS_INVALID, why);
     }
 
-    private static ProblemException unavailable(String why) {
+    private static ProblemException issuerUnavailable(String why) {
         LOG.warn("the issuer of the single sign-on cannot be used: {}", why);
-        return unavailable();
+        return issuerUnavailable();
     }
 
-    private static ProblemException unavailable() {
+    private static ProblemException issuerUnavailable() {
         return new ProblemException(
                 OperatorProblem.ISSUER_UNAVAILABLE,
                 "the single sign-on does not answer, so your roles cannot be checked; try again in a moment");

@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists undelivered events, and retries those whose delivery was given up (dead events). */
+/** Lists our undelivered events (webhooks to callers), and retries those whose delivery was given up (dead events). */
 @RestController
 @RequestMapping(path = "/operator/v1/events", produces = MediaType.APPLICATION_JSON_VALUE)
 class EventsController {
@@ -39,7 +39,7 @@ class EventsController {
     /**
      * Lists the events that are not delivered (see docs/how-to/events.md).
      *
-     * @param state Either {@code dead}, the longest dead first, or {@code waiting}, the next one due first.
+     * @param state Either {@code dead} (retries have run out; the longest dead first) or {@code waiting} (the next one due first).
      * @param limit The size of the page, from 1 to 500.
      * @param cursor The {@code next_cursor} of the page before.
      */
@@ -72,7 +72,7 @@ class EventsController {
     }
 
     /**
-     * The dead events to send again, and the reason.
+     * The events to deliver again after their retries ran out, and the reason.
      *
      * @param eventIds The ids of 1 to 500 events.
      * @param reason Why, in at most 500 characters.

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows how much money is missing at the providers, and sends the waiting refunds after a top-up. */
+/** Shows where our balance at a provider is too low to pay refunds, and releases the waiting refunds once money was added. */
 @RestController
 @RequestMapping(path = "/operator/v1/low-balances", produces = MediaType.APPLICATION_JSON_VALUE)
 class LowBalancesController {
@@ -34,13 +34,19 @@ class LowBalancesController {
      */
     record TopUpBody(@Nullable String reason) {}
 
-    /** Lists what waits for a top-up of the balance, by provider and currency (see docs/how-to/operate.md). */
+    /**
+     * Lists the refunds that wait for a top-up of our balance at their provider, summed by provider and currency (see
+     * docs/how-to/operate.md).
+     */
     @GetMapping
     OperatorPage<LowBalance> listLowBalances() {
         return new OperatorPage<>(balances.list(), null);
     }
 
-    /** Reports a top-up of the balance at a provider. Returns what waited there, which is now sent in the background. */
+    /**
+     * Reports a top-up of the balance at a provider. Returns the sums of the refunds that waited for it, which are now sent in the
+     * background.
+     */
     @PostMapping("/{provider}/topped-up")
     OperatorPage<LowBalance> reportTopUp(
             @PathVariable String provider, @RequestBody(required = true) TopUpBody body, Principal operator) {

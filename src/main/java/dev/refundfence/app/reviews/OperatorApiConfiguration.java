@@ -64,7 +64,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         return new ReviewService(resolutions, Resolutions.DecisionMode.SINGLE);
     }
 
-    /** Spring Security checks every operator's password through this bean, for the desk too. */
+    /** Spring Security checks every operator's password through this bean, for the web UI too. */
     @Bean
     PasswordAuthenticator logins(RefundsProperties properties) {
         return new PasswordAuthenticator(properties.operators(), BCrypt::checkpw, TimeMeter.SYSTEM_NANOTIME);
@@ -80,18 +80,18 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             HttpSecurity http, RefundsProperties properties, Bulkhead bulkhead, SingleSignOn sso) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
-            http.addFilterBefore(filter(RequestSecurityChecks::checkTls), LogoutFilter.class);
+            http.addFilterBefore(filterOf(RequestSecurityChecks::checkTls), LogoutFilter.class);
         }
         return http.securityMatcher("/operator/v1/**")
                 // CSRF tokens need a session. The two RequestSecurityChecks filters below protect against CSRF instead.
                 .csrf(CsrfConfigurer::disable)
-                .addFilterBefore(filter(RequestSecurityChecks::checkSameOrigin), LogoutFilter.class)
+                .addFilterBefore(filterOf(RequestSecurityChecks::checkSameOrigin), LogoutFilter.class)
                 .addFilterAfter(OperatorApiConfiguration::writeProblemResponses, LogoutFilter.class)
                 .oauth2ResourceServer(server -> server.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .jwt(jwt -> jwt.decoder(sso::decodeAccessToken)
                                 .jwtAuthenticationConverter(
                                         token -> sso.login(token).toAuthentication())))
-                .addFilterAfter(filter(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
+                .addFilterAfter(filterOf(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
                 .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
@@ -127,7 +127,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .httpBasic(basic -> basic.authenticationDetailsSource(RequestSecurityChecks::remoteIp)
                         .authenticationEntryPoint(OperatorApiConfiguration::refuseLogin))
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
-                        .accessDeniedHandler((request, response, refused) -> write(
+                        .accessDeniedHandler((request, response, refused) -> writeProblem(
                                 response,
                                 OperatorProblem.ROLE_MISSING.toProblem("your account lacks the role for this, one of "
                                         + List.of("viewer", "reviewer", "approver")))))
@@ -135,9 +135,9 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     /** Turns exceptions of the token check and the per-operator limit into problem responses. Spring's exception handlers skip filters. */
-    private static void writeProblemResponses(ServletRequest request, ServletResponse sent, FilterChain chain)
+    private static void writeProblemResponses(ServletRequest request, ServletResponse servletResponse, FilterChain chain)
             throws IOException, ServletException {
-        HttpServletResponse response = (HttpServletResponse) sent;
+        HttpServletResponse response = (HttpServletResponse) servletResponse;
         try {
             chain.doFilter(request, response);
         } catch (ProblemException refused) {
@@ -145,9 +145,9 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             if (wait != null) {
                 response.setHeader(HttpHeaders.RETRY_AFTER, "" + wait.toSeconds());
             }
-            write(response, refused.problem());
+            writeProblem(response, refused.problem());
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            write(
+            writeProblem(
                     response,
                     RequestProblem.DATABASE_UNAVAILABLE.toProblem(
                             "nothing was done, because the token's roles could not be checked; send the same request again"));
@@ -159,13 +159,13 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             throws IOException {
         if (refused instanceof PasswordAuthenticator.TooManyLoginsException) {
             response.setHeader(HttpHeaders.RETRY_AFTER, "" + PasswordAuthenticator.RETRY_AFTER.toSeconds());
-            write(
+            writeProblem(
                     response,
                     OperatorProblem.TOO_MANY_LOGINS.toProblem(
                             "too many logins failed or are waiting; try again after Retry-After seconds"));
         } else {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
-            write(
+            writeProblem(
                     response,
                     OperatorProblem.CREDENTIALS_INVALID.toProblem(
                             "give an operator's name and password, or a token of the single sign-on"));
@@ -180,18 +180,18 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         };
     }
 
-    private static Filter filter(Function<HttpServletRequest, @Nullable Problem> rule) {
+    private static Filter filterOf(Function<HttpServletRequest, @Nullable Problem> rule) {
         return (request, response, chain) -> {
             Problem problem = rule.apply((HttpServletRequest) request);
             if (problem == null) {
                 chain.doFilter(request, response);
             } else {
-                write((HttpServletResponse) response, problem);
+                writeProblem((HttpServletResponse) response, problem);
             }
         };
     }
 
-    private static void write(HttpServletResponse response, Problem problem) throws IOException {
+    private static void writeProblem(HttpServletResponse response, Problem problem) throws IOException {
         response.setStatus(problem.status());
         response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8);

@@ -21,7 +21,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The batches of all callers. {@link OperatorApiConfiguration} has already authenticated the operator and checked the role. */
+/**
+ * Operators' endpoints for the batches (uploaded files of refunds) of all callers. {@link OperatorApiConfiguration} has already
+ * authenticated the operator and checked the role.
+ */
 @RestController
 @RequestMapping("/operator/v1/batches")
 class OperatorBatchesController {
@@ -39,7 +42,7 @@ class OperatorBatchesController {
     record StartBody(String digest) {}
 
     /**
-     * A pause or a cancel.
+     * The request to pause or cancel a batch.
      *
      * @param reason Optional. Why, for the audit log.
      */
@@ -109,19 +112,19 @@ class OperatorBatchesController {
         return api.start(actor(operator), id, body.digest());
     }
 
-    /** Stops every send that has not begun. The batch's caller cannot end this pause. */
+    /** Pauses the batch: no further refund of it is sent to a provider. Only an operator can then resume it. */
     @PostMapping("/{id}/pause")
     BatchResponse pauseBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
         return api.pause(actor(operator), id, body.reason());
     }
 
-    /** Ends a pause. */
+    /** Resumes a paused batch. */
     @PostMapping("/{id}/resume")
     BatchResponse resumeBatch(@PathVariable String id, Principal operator) {
         return api.resume(actor(operator), id);
     }
 
-    /** Cancels every line whose send has not begun. Before the approval, this rejects the batch. */
+    /** Cancels every line that is not yet sent to its provider. Before the approval, this rejects the batch. */
     @PostMapping("/{id}/cancel")
     BatchResponse cancelBatch(
             @PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {

@@ -29,8 +29,8 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Reads the request bodies of this package's controllers strictly, and completes their OpenAPI document. A controller marks its body
- * with Swagger's {@link RequestBody}, because Spring's own annotation would parse it leniently.
+ * Reads the request bodies of this package's controllers strictly (an unknown field is an error), and completes their OpenAPI document. A
+ * controller marks its body with Swagger's {@link RequestBody}, because Spring's own annotation would parse it leniently.
  */
 @Configuration(proxyBeanMethods = false)
 @Order(0) // Before SignedPaths, which resolves the same annotation for the callers' API.
@@ -61,17 +61,17 @@ class OperatorMvcConfiguration implements WebMvcConfigurer, HandlerMethodArgumen
     }
 
     @Bean
-    ApiDocument operatorDocument(@Value("${server.servlet.context-path:}") String subPath) {
+    ApiDocument operatorDocument(@Value("${server.servlet.context-path:}") String contextPath) {
         return new ApiDocument(
                 "Refunds: the operator API",
                 Stream.<ProblemCode[]>of(OperatorProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
                         .flatMap(Stream::of)
                         .toList(),
-                document -> complete(document, subPath));
+                document -> addServerAndSecurity(document, contextPath));
     }
 
-    private static void complete(OpenAPI document, String subPath) {
-        document.servers(List.of(new Server().url(subPath.isEmpty() ? "/" : subPath)));
+    private static void addServerAndSecurity(OpenAPI document, String contextPath) {
+        document.servers(List.of(new Server().url(contextPath.isEmpty() ? "/" : contextPath)));
         for (String scheme : List.of("basic", "bearer")) {
             document.schemaRequirement(
                             scheme,

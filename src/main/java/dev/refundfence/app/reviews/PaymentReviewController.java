@@ -31,28 +31,31 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows a payment's outflows and cases, takes decisions about them, and erases the payment's personal content. */
+/** Shows operators the money paid back from a payment and the open questions about it, takes their decisions, and erases personal data. */
 @RestController
 @RequestMapping(path = "/operator/v1/payments/{caller}/{paymentId}", produces = MediaType.APPLICATION_JSON_VALUE)
 class PaymentReviewController {
 
     private final PaymentQueries payments;
     private final ReviewService service;
-    private final PersonalContent content;
+    private final PersonalContent personalContent;
 
-    PaymentReviewController(PaymentQueries payments, ReviewService service, PersonalContent content) {
+    PaymentReviewController(PaymentQueries payments, ReviewService service, PersonalContent personalContent) {
         this.payments = payments;
         this.service = service;
-        this.content = content;
+        this.personalContent = personalContent;
     }
 
-    /** {@code resolutions}: the decisions about the payment itself rather than one of its refunds, the oldest first. */
+    /** {@code resolutions}: the operators' decisions about the payment itself rather than one of its refunds, the oldest first. */
     record PaymentResponse(
             Balance payment,
             List<RefundDetails.ResolutionRow> resolutions,
             @JsonUnwrapped ReviewStateAnswer standing) {}
 
-    /** Amounts are in minor units. */
+    /**
+     * A payment's amounts in minor units. Reserved: unfinished refunds. Outside: paid back other than by our refunds, such as chargebacks.
+     * Excess: by how much reserved, refunded and outside together exceed the captured amount.
+     */
     record Balance(
             String caller,
             String paymentId,
@@ -85,17 +88,17 @@ class PaymentReviewController {
         }
     }
 
-    /** Shows a payment with its balance, and the resolutions about the payment itself. */
+    /** Shows a payment with its balance, and the operators' decisions about the payment itself. */
     @GetMapping
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
-        // Read the version first, so that it is never newer than the details that are shown with it.
-        ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(subject(caller, paymentId)));
+        // Read the version (which a decision must quote) before the details, so that it never covers a change the operator has not seen.
+        ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(parsePaymentKey(caller, paymentId)));
         PaymentQueries.Details details =
                 Objects.requireNonNull(payments.details(caller, paymentId), "payments are never deleted");
         return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), standing);
     }
 
-    /** Proposes a resolution about a payment's money. */
+    /** Submits an operator's decision about a payment, such as recording a bank transfer. It may need a second operator's approval. */
     @PostMapping("/resolutions")
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> resolvePayment(
@@ -103,7 +106,7 @@ class PaymentReviewController {
             @PathVariable String paymentId,
             @RequestBody(required = true) ResolutionBody body,
             Principal operator) {
-        ReviewService.Outcome outcome = service.resolve(subject(caller, paymentId), body, operator.getName());
+        ReviewService.Outcome outcome = service.resolve(parsePaymentKey(caller, paymentId), body, operator.getName());
         return Created.at("/operator/v1/payments/" + caller + "/" + paymentId).body(outcome);
     }
 
@@ -114,7 +117,7 @@ class PaymentReviewController {
      */
     record ErasureBody(@Nullable String reason) {}
 
-    /** {@code erasedRows}: how many rows still had their text. */
+    /** {@code erasedRows}: how many database rows still held personal text, which is now erased. */
     record Erasure(int erasedRows) {}
 
     /**
@@ -128,8 +131,8 @@ class PaymentReviewController {
             @RequestBody(required = true) ErasureBody body,
             Principal operator) {
         String reason = ResolutionBody.requireText("reason", body.reason());
-        Subject.OfPayment payment = subject(caller, paymentId);
-        return switch (content.erase(payment.caller().value(), payment.paymentId(), operator.getName(), reason)) {
+        Subject.OfPayment payment = parsePaymentKey(caller, paymentId);
+        return switch (personalContent.erase(payment.caller().value(), payment.paymentId(), operator.getName(), reason)) {
             case Answer.Erased(int rows) -> new Erasure(rows);
             case Answer.UnknownPayment() ->
                 throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
@@ -142,7 +145,7 @@ class PaymentReviewController {
     }
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.
-    private static Subject.OfPayment subject(String caller, String paymentId) {
+    private static Subject.OfPayment parsePaymentKey(String caller, String paymentId) {
         if (!Caller.isValid(caller) || !OperationKey.isValid(paymentId)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
         }

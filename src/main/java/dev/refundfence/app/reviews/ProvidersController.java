@@ -34,9 +34,9 @@ class ProvidersController {
 
     /**
      * A provider's controls. {@code account} comes from this instance's configuration; null if the provider is no longer configured.
-     * {@code heartbeatGapFrom} is the start of a gap in the database's heartbeats, after which sends wait until an approver says whether the
-     * database was restored; null if there is none. {@code changedBy} and {@code changedAt} say who last paused or resumed sends, or else
-     * who set the first rate limit, and when.
+     * {@code heartbeatGapFrom} is the start of a gap in the database's heartbeats, after which sends wait until an approver says whether
+     * the database was restored from a backup; null if there is none. {@code changedBy} and {@code changedAt} say who last paused or
+     * resumed sends, or else who set the first rate limit, and when.
      */
     record ControlsResponse(
             String provider,
@@ -61,12 +61,12 @@ class ProvidersController {
     @PutMapping
     ControlsResponse changeProviderControls(
             @PathVariable String provider, @RequestBody(required = true) ControlsBody body, Authentication operator) {
-        requireRole(operator, body);
+        requireApproverUnlessPausing(operator, body);
         return response(service.change(provider, body, operator.getName()));
     }
 
-    // A reviewer may pause. Anything that could allow more calls needs an approver.
-    private static void requireRole(Authentication operator, ControlsBody body) {
+    // A reviewer may pause. A resume or a new rate limit could allow more calls to the provider, and so needs an approver.
+    private static void requireApproverUnlessPausing(Authentication operator, ControlsBody body) {
         boolean approves = operator.getAuthorities().stream().anyMatch(role -> "approver".equals(role.getAuthority()));
         if (!approves && !body.isOnlyPause()) {
             throw new ProblemException(

@@ -26,7 +26,7 @@ class RefundRequestsController {
      * @param dryRun If true, nothing is stored and the reply is a preview. It is required, so that a forgotten field
      *     never turns a preview into a request.
      * @param caller The caller that owns the payment.
-     * @param operationKey The refund's key, which it shares with that caller's keys.
+     * @param operationKey The refund's idempotency key. It is in the same namespace as the keys that the caller itself uses.
      * @param paymentId The caller's id of the payment.
      * @param amountMinor The amount to refund.
      * @param currency The payment's currency.
@@ -41,9 +41,7 @@ class RefundRequestsController {
             String currency,
             @Nullable String reason) {}
 
-    /**
-     * Asks for a refund in a caller's name, as a proposal of {@code send} that another operator must approve. For many refunds, upload a batch.
-     */
+    /** Asks for a refund in a caller's name. It is sent only after another operator has approved it. For many refunds, upload a batch. */
     @PostMapping("/refunds")
     RefundRequestService.RequestResult requestRefund(
             @RequestBody(required = true) OperatorRefundBody body, Principal operator) {

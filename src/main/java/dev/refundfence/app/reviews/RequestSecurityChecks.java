@@ -19,13 +19,13 @@ import org.springframework.http.HttpHeaders;
 public final class RequestSecurityChecks {
 
     // Values of Sec-Fetch-Site. "none": the user typed the address. "same-site" would admit other ports and subdomains.
-    private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
+    private static final Set<String> ALLOWED_FETCH_SITES = Set.of("same-origin", "none");
 
     private RequestSecurityChecks() {}
 
     /** Passwords need TLS, unless they come from this machine. */
     public static @Nullable Problem checkTls(HttpServletRequest request) {
-        InetAddress from = address(request);
+        InetAddress from = remoteAddress(request);
         // Tomcat removes the forwarding header of a trusted proxy. If one is left, an untrusted proxy has relayed the
         // request.
         boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
@@ -39,7 +39,7 @@ public final class RequestSecurityChecks {
     /** The request must not come from a page of another origin. */
     public static @Nullable Problem checkSameOrigin(HttpServletRequest request) {
         String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
-        boolean isOwn = OWN_SITE.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
+        boolean isOwn = ALLOWED_FETCH_SITES.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
                 && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
                         .allMatch(own::equalsIgnoreCase);
         return isOwn
@@ -59,12 +59,12 @@ public final class RequestSecurityChecks {
 
     /** The sender's IP address, by which failed logins are limited. */
     public static String remoteIp(HttpServletRequest request) {
-        InetAddress address = address(request);
+        InetAddress address = remoteAddress(request);
         return address == null ? "unknown" : address.getHostAddress();
     }
 
     /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */
-    private static @Nullable InetAddress address(HttpServletRequest request) {
+    private static @Nullable InetAddress remoteAddress(HttpServletRequest request) {
         String text = request.getRemoteAddr();
         try {
             // Brackets accept only an IPv6 literal, and ::ffff:a.b.c.d is read as IPv4.

@@ -39,7 +39,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The review API. {@link OperatorApiConfiguration} has already authenticated the operator and checked the role. */
+/**
+ * The API with which operators see and decide refunds in manual review. {@link OperatorApiConfiguration} has already authenticated the
+ * operator and checked the role.
+ */
 @RestController
 @RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
 class ReviewController {
@@ -47,13 +50,13 @@ class ReviewController {
     private static final Logger LOG = LoggerFactory.getLogger(ReviewController.class);
 
     private final Reviews reviews;
-    private final WorkList work;
+    private final WorkList workList;
     private final RefundQueries refunds;
     private final ReviewService service;
 
-    ReviewController(Reviews reviews, WorkList work, RefundQueries refunds, ReviewService service) {
+    ReviewController(Reviews reviews, WorkList workList, RefundQueries refunds, ReviewService service) {
         this.reviews = reviews;
-        this.work = work;
+        this.workList = workList;
         this.refunds = refunds;
         this.service = service;
     }
@@ -67,7 +70,7 @@ class ReviewController {
     record Dismissed(int dismissed) {}
 
     /**
-     * Lists what waits for a person, the longest waiting first.
+     * Lists the refunds and payments that wait for an operator's decision, the longest waiting first.
      *
      * @param reason Only reviews with this reason. Refunds that are held for approval have {@code held_approval}.
      * @param provider Only reviews at this provider.
@@ -82,21 +85,21 @@ class ReviewController {
             @RequestParam @Nullable String cursor) {
         int pageSize = OperatorPage.parseLimit(limit);
         PageCursor after = OperatorPage.parseCursor(cursor);
-        // The list is read again after the versions, so that a version is not newer than what is shown with it.
+        // A decision must quote its item's version. Read the list again after the versions, so that no version covers an unseen change.
         Map<Subject, String> versions = new HashMap<>();
-        work.decidable(reason, provider, after, pageSize)
-                .forEach(review -> versions.computeIfAbsent(review.subject(), this::version));
+        workList.decidable(reason, provider, after, pageSize)
+                .forEach(review -> versions.computeIfAbsent(review.subject(), this::currentVersion));
         OperatorPage<OpenReview> page = OperatorPage.of(
-                work.decidable(reason, provider, after, pageSize),
+                workList.decidable(reason, provider, after, pageSize),
                 pageSize,
                 last -> new PageCursor(last.since(), last.id()).text());
         List<ListedReview> items = page.items().stream()
-                .map(review -> new ListedReview(review, versions.computeIfAbsent(review.subject(), this::version)))
+                .map(review -> new ListedReview(review, versions.computeIfAbsent(review.subject(), this::currentVersion)))
                 .toList();
         return new OperatorPage<>(items, page.nextCursor());
     }
 
-    private String version(Subject subject) {
+    private String currentVersion(Subject subject) {
         return service.standing(subject).version();
     }
 
@@ -104,7 +107,7 @@ class ReviewController {
     @GetMapping("/refunds/{caller}/{operationKey}")
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = key(caller, operationKey);
-        // Read the version first, so that it is never newer than the details that are shown with it.
+        // Read the version (which a decision must quote) before the details, so that it never covers a change the operator has not seen.
         ReviewStateAnswer standing = ReviewStateAnswer.of(service.standing(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundResponse(details, standing);
@@ -134,7 +137,7 @@ class ReviewController {
      */
     record DismissBody(List<@Nullable Long> ids, @Nullable String reason) {}
 
-    /** Takes orphans off the list. */
+    /** Takes orphans (providers' reports that match no payment of ours) off the operators' list. */
     @PostMapping("/orphans/dismiss")
     Dismissed dismissOrphans(@RequestBody(required = true) DismissBody body, Principal operator) {
         List<Long> ids = body.ids().stream().filter(Objects::nonNull).toList();
@@ -147,7 +150,7 @@ class ReviewController {
         return new Dismissed(dismissed);
     }
 
-    /** Proposes a resolution for a refund. One that needs no second operator is applied at once. */
+    /** Submits an operator's decision about a refund. It is applied at once, unless it needs a second operator's approval. */
     @PostMapping("/reviews/{caller}/{operationKey}/resolutions")
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> resolveRefund(
@@ -161,13 +164,13 @@ class ReviewController {
     }
 
     /**
-     * What the approver saw.
+     * The approval of a decision that another operator has proposed.
      *
-     * @param effect The proposal's effect, exactly as it was shown.
+     * @param effect The text that says what the decision does, exactly as it was shown to the approver.
      */
     record ApprovalBody(String effect) {}
 
-    /** Approves another person's proposal, which applies it. A refund that is held for approval is then sent. */
+    /** Approves and applies a decision that another operator has proposed. A refund that is held for approval is then sent. */
     @PostMapping("/resolutions/{id}/approve")
     ReviewService.Outcome approveProposal(
             @PathVariable String id, @RequestBody(required = true) ApprovalBody body, Principal operator) {
@@ -175,13 +178,13 @@ class ReviewController {
     }
 
     /**
-     * The rejection of a proposal.
+     * The rejection of a decision that awaits approval.
      *
      * @param reason Why, in at most 500 characters.
      */
     record RejectionBody(@Nullable String reason) {}
 
-    /** Turns a proposal down, or withdraws your own. A refund that is held for approval is cancelled. */
+    /** Rejects a decision that awaits approval, or withdraws your own. A refund that is held for approval is cancelled. */
     @PostMapping("/resolutions/{id}/reject")
     ReviewService.Outcome rejectProposal(
             @PathVariable String id, @RequestBody(required = true) RejectionBody body, Principal operator) {

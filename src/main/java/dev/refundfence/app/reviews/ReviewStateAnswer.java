@@ -12,19 +12,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts that an operator decides on. Amounts are in minor units.
+ * The facts about a refund or payment that an operator decides on. Amounts are in minor units.
  *
- * @param version A digest of these facts, and of the refund's state, attempt and evidence. A proposal repeats it.
- * @param choices The resolutions that apply, the safest first. Only one that would be refused
- *     now has a code and a detail.
- * @param outflows The outflows that pay the refund, or all of the payment (see docs/explanation/outflows.md).
- * @param suspects Other outflows that may be for the same debt.
- * @param laterRefunds The keys of other refunds that may be for the same debt.
+ * @param version A digest of these facts, and of the refund's state, attempt and evidence. A decision must quote it, and is refused if it
+ *     has changed.
+ * @param choices The decisions that apply, the safest first. Those that would be refused now have a code and a detail.
+ * @param outflows The money paid back to the customer (refunds, chargebacks, transfers) for this refund, or for a payment all of it (see
+ *     docs/explanation/outflows.md).
+ * @param suspects Other money paid back that may already have given the customer what this refund asks for.
+ * @param laterRefunds The keys of other refunds that may pay the customer for the same thing.
  * @param disputed Whether the caller has marked the payment as disputed, or it has an open dispute.
  * @param openDisputes The disputes that the provider reports as open.
- * @param cases The cases of the refund, or all of the payment.
- * @param proposal The id of the proposal that can be approved now.
- * @param effect What its approval must repeat. For {@code send} it also names the payment's other money, and changes with that.
+ * @param cases The questions for operators about this refund's money, or for a payment all of them.
+ * @param proposal The id of the proposed decision that a second operator can approve now.
+ * @param effect A text that says what the proposed decision does; the approval must quote it. For {@code send} it also names what else was
+ *     paid back from the payment, and changes with that.
  */
 record ReviewStateAnswer(
         String version,
@@ -38,21 +40,21 @@ record ReviewStateAnswer(
         @Nullable Long proposal,
         @Nullable String effect) {
 
-    static ReviewStateAnswer of(ReviewState standing) {
+    static ReviewStateAnswer of(ReviewState state) {
         return new ReviewStateAnswer(
-                standing.version(),
-                standing.choices().stream().map(Choice::of).toList(),
-                standing.outflows().stream().map(Entry::of).toList(),
-                standing.suspects().stream().map(Entry::of).toList(),
-                standing.laterRefunds(),
-                standing.disputed(),
-                standing.openDisputes().stream().map(OpenDispute::of).toList(),
-                standing.cases().stream().map(Case::of).toList(),
-                standing.proposal(),
-                standing.effect());
+                state.version(),
+                state.choices().stream().map(Choice::of).toList(),
+                state.outflows().stream().map(Entry::of).toList(),
+                state.suspects().stream().map(Entry::of).toList(),
+                state.laterRefunds(),
+                state.disputed(),
+                state.openDisputes().stream().map(OpenDispute::of).toList(),
+                state.cases().stream().map(Case::of).toList(),
+                state.proposal(),
+                state.effect());
     }
 
-    /** A resolution that applies. {@code code} and {@code detail} say why it would be refused now; null if it is allowed. */
+    /** A decision that an operator can choose. {@code code} and {@code detail} say why it would be refused now; null if it is allowed. */
     record Choice(
             String resolution,
             boolean needsApproval,
@@ -71,7 +73,10 @@ record ReviewStateAnswer(
         }
     }
 
-    /** An outflow. {@code amountMinor} and {@code currency} are null while unknown. */
+    /**
+     * One refund, chargeback or transfer to the customer. {@code amountMinor} and {@code currency} are null while unknown. It lowers the
+     * refundable amount by {@code countedMinor}. {@code inDoubt}: a report that is not checked yet contradicts its state.
+     */
     record Entry(
             long id,
             String kind,
@@ -103,7 +108,10 @@ record ReviewStateAnswer(
         }
     }
 
-    /** {@code amountMinor} and {@code currency} are null if the provider named none. {@code since}: when its newest report came. */
+    /**
+     * An open dispute. {@code amountMinor} and {@code currency} are null if the provider named none. {@code since}: when its newest report
+     * came.
+     */
     record OpenDispute(
             String id, @Nullable Long amountMinor, @Nullable String currency, Instant since) {
         static OpenDispute of(ReviewState.OpenDispute open) {
@@ -116,7 +124,7 @@ record ReviewStateAnswer(
         }
     }
 
-    /** A case: money that has left the payment, or may have, and needs a decision. */
+    /** A question about a payment's money that an operator must answer, such as whether the customer was paid twice. */
     record Case(
             long id,
             String reason,

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Takes settlement files as they were downloaded, and shows their statements. */
+/** Takes providers' settlement files, and shows each file's statement: how it differs from our records. */
 @RestController
 @RequestMapping(path = "/operator/v1/settlements", produces = MediaType.APPLICATION_JSON_VALUE)
 class SettlementController {
@@ -34,10 +34,10 @@ class SettlementController {
     }
 
     /**
-     * The explanation of one difference.
+     * An operator's explanation of one difference between a settlement file and our records.
      *
      * @param providerRefundId The provider's id that the difference is listed under.
-     * @param digest The digest that was shown with the difference.
+     * @param digest The digest that was shown with the difference. It changes when the difference does.
      * @param reason Why, in at most 500 characters.
      */
     record ExplanationBody(String providerRefundId, String digest, String reason) {}
@@ -50,7 +50,7 @@ class SettlementController {
      *
      * @param name The file's name, for display.
      * @param force Whether to accept a file that seems to be cut off or to belong to another account. Its statement records that.
-     * @param refunds The number of refunds in the provider's summary. A file with another number is refused.
+     * @param refunds The number of refunds that the provider's own summary of the period shows. A file with another number is refused.
      */
     @PostMapping("/{provider}")
     @RequestBody(required = true, content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
@@ -65,9 +65,9 @@ class SettlementController {
             Principal operator)
             throws IOException {
         RequestReader.requireCsv(request);
-        var label = new Settlements.UploadOptions(
+        var options = new Settlements.UploadOptions(
                 name, force, refunds == null ? null : OperatorPage.parseNumber("refunds", refunds));
-        SettlementFile file = settlements.upload(provider, request.getInputStream(), label, operator.getName());
+        SettlementFile file = settlements.upload(provider, request.getInputStream(), options, operator.getName());
         return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
                 .body(file);
     }
@@ -82,8 +82,8 @@ class SettlementController {
     }
 
     /**
-     * Shows how a settlement file differs from our records, as {@code ./refunds settlement --json} does. It lists up to
-     * 2,000 open differences of each name and as many others; {@code counts} has the full numbers.
+     * Shows how a settlement file differs from our records, as {@code ./refunds settlement --json} does. It lists up to 2,000 open and
+     * 2,000 other differences of each kind; {@code counts} has the full numbers.
      *
      * @param since The day from which to compare, such as {@code 2026-12-24} (UTC).
      */

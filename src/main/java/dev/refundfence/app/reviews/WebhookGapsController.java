@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows the providers whose webhooks a failover may have lost, and takes proposals to accept that. */
+/** Shows webhook gaps: periods whose webhooks a database failover may have lost. Operators can propose to go on without those webhooks. */
 @RestController
 @RequestMapping(path = "/operator/v1/webhook-gaps", produces = MediaType.APPLICATION_JSON_VALUE)
 class WebhookGapsController {
@@ -31,7 +31,7 @@ class WebhookGapsController {
     }
 
     /**
-     * The gap that you saw, and why it may be accepted.
+     * The request to go on without a provider's possibly lost webhooks, and why that is safe.
      *
      * @param version The gap's version, as it is listed.
      * @param evidence What you checked, in at most 500 characters.
@@ -48,9 +48,7 @@ class WebhookGapsController {
         return new OperatorPage<>(gaps.open(), null);
     }
 
-    /**
-     * Proposes to accept a provider's gap for all its payments. A second operator approves or rejects that like any other resolution.
-     */
+    /** Proposes to go on without the provider's possibly lost webhooks, for all its payments. A second operator must approve that. */
     @PostMapping("/{provider}/accept")
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> acceptWebhookGap(

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Replaces a refund's stuck workflow run. The fence makes this safe at any time. */
+/** Replaces a refund's stuck workflow run. That is safe at any time, because the database, not the run, guards against paying twice. */
 @RestController
 class WorkflowRestartController {
 
@@ -54,8 +54,8 @@ class WorkflowRestartController {
     record RestartedWorkflow(String operationKey, boolean ended) {}
 
     /**
-     * Terminates a refund's workflow run, if it has one, and starts a new one. That is safe at any time. A queued refund
-     * needs no run, and this does not move it up its queue.
+     * Terminates a refund's workflow run, if it has one, and starts a new one. That is safe at any time. A refund that waits in the queue
+     * for its provider needs no run, and is not sent sooner by this.
      */
     @PostMapping(
             path = "/operator/v1/refunds/{caller}/{operationKey}/restart-workflow",
@@ -77,7 +77,7 @@ class WorkflowRestartController {
         var about = OperatorActions.ActionTarget.refund(key, amount);
         actions.record(new Action(operator.getName(), OperatorActions.Kind.RESTART_WORKFLOW, about, null, why));
         try {
-            // The operator's reason is omitted too.
+            // The operator's reason is kept out of Temporal's history, because it may be personal and could not be erased there.
             boolean ended = terminate(key, "replaced by " + operator.getName());
             RefundStarts.wake(client, refund);
             LOG.info("The run of {} was replaced", key);

@@ -15,16 +15,18 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Validates a whole settlement file before any of it is stored. Keeps only 24 bytes of each refund line in memory. Not thread-safe. */
+/**
+ * Validates a provider's whole settlement file before any of it is stored. Keeps only 24 bytes of each refund line in memory. Not
+ * thread-safe.
+ */
 final class FileCheck {
 
     private static final int MAX_LINES = 1_000_000;
 
-    // Enough for a payout, a return and repetitions. Limited because the comparison loads all lines of a refund at
-    // once.
+    // A refund may be listed as paid, as returned, and again. The limit exists because all lines of a refund are loaded at once.
     private static final int MAX_LINES_PER_REFUND = 10;
 
-    // So that no sum of a statement overflows.
+    // Limits the sum of all lines, so that no total that is computed from the file overflows a long.
     private static final long MAX_TOTAL_MINOR = 1_000 * Money.MAX_MINOR;
 
     private final SettlementAccount account;
@@ -32,9 +34,9 @@ final class FileCheck {
     private final Report report;
     private final List<SettlementLine> sample = new ArrayList<>();
     private final LongStream.Builder lineNumbers = LongStream.builder();
-    private final LongStream.Builder entryHashes = LongStream.builder();
+    private final LongStream.Builder lineHashes = LongStream.builder();
     private final LongStream.Builder refundIdHashes = LongStream.builder();
-    private long lines;
+    private long lineCount;
     private long totalMinor;
     private long refundCount;
     private final @Nullable String warning;
@@ -44,8 +46,8 @@ final class FileCheck {
         this.account = account;
         format = account.formatOf(csv);
         report = account.open(csv);
-        LineErrors errors = report.readAll(this::add);
-        findRepeats(errors);
+        LineErrors errors = report.readAll(this::addLine);
+        reportRepeats(errors);
         if (errors.count() > 0) {
             throw new IllegalArgumentException(errors.count() + " of " + report.rows() + " lines are wrong:\n  "
                     + String.join("\n  ", errors.firstErrors()));
@@ -53,21 +55,21 @@ final class FileCheck {
         warning = report.warning();
     }
 
-    Content content(String sha256, String name, @Nullable String overruled) {
+    Content content(String sha256, String name, @Nullable String ignoredWarning) {
         return new Content(
                 account.provider(),
                 account.account(),
                 sha256,
                 format.name(),
                 name,
-                lines,
+                lineCount,
                 report.from(),
                 report.until(),
-                overruled,
+                ignoredWarning,
                 report.skippedRows());
     }
 
-    /** How many refunds the file has, not counting returns. */
+    /** How many refunds the file has, not counting lines for refunds that came back. */
     long refundCount() {
         return refundCount;
     }
@@ -83,9 +85,9 @@ final class FileCheck {
         return warning;
     }
 
-    private void add(SettlementLine line) {
+    private void addLine(SettlementLine line) {
         totalMinor += line.amount().minor();
-        if (++lines > MAX_LINES || totalMinor > MAX_TOTAL_MINOR) {
+        if (++lineCount > MAX_LINES || totalMinor > MAX_TOTAL_MINOR) {
             throw new IllegalArgumentException(
                     "it has more than " + MAX_LINES + " refunds, or their sum is too large; download shorter periods");
         }
@@ -95,19 +97,19 @@ final class FileCheck {
         refundCount += line.status() == SettlementLine.Status.SUCCEEDED ? 1 : 0;
         lineNumbers.add(line.line());
         refundIdHashes.add(hash(line.providerRefundId()));
-        entryHashes.add(hash(line.providerRefundId() + " " + line.status() + " " + line.bookingId()));
+        lineHashes.add(hash(line.providerRefundId() + " " + line.status() + " " + line.bookingId()));
     }
 
-    private void findRepeats(LineErrors errors) {
+    private void reportRepeats(LineErrors errors) {
         long[] rows = lineNumbers.build().toArray();
-        findRepeats(
+        reportRepeats(
                 rows,
-                entryHashes.build().toArray(),
+                lineHashes.build().toArray(),
                 1,
                 errors,
                 "it repeats line %d; upload each report once, as it was downloaded");
         if (errors.count() == 0) {
-            findRepeats(
+            reportRepeats(
                     rows,
                     refundIdHashes.build().toArray(),
                     MAX_LINES_PER_REFUND,
@@ -118,7 +120,7 @@ final class FileCheck {
     }
 
     /** Reports each line whose hash occurs more than {@code allowed} times. Sorts, because a map would need ten times the memory. */
-    private static void findRepeats(long[] rows, long[] hashes, int allowed, LineErrors errors, String message) {
+    private static void reportRepeats(long[] rows, long[] hashes, int allowed, LineErrors errors, String message) {
         long[] sorted = hashes.clone();
         Arrays.sort(sorted);
         long[] firstRow = new long[sorted.length];
@@ -134,7 +136,7 @@ final class FileCheck {
         }
     }
 
-    /** 60 bits of SHA-256. With a million lines, about one file in two million has a false repeat. */
+    /** 60 bits of SHA-256. With a million lines, about one file in two million is wrongly refused for a hash collision. */
     private static long hash(String text) {
         return Long.parseLong(Sha256.hex(text), 0, 15, 16);
     }

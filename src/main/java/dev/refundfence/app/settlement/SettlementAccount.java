@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param provider its configured name
  * @param account its configured account
  * @param format the provider's own report format; our plain CSV is accepted too
- * @param delay how long after its booking a refund may be in no file
+ * @param delay how long after we record a refund as paid it may be absent from all files before it is reported as missing
  */
 public record SettlementAccount(String provider, String account, ReportFormat format, Duration delay) {
 

@@ -36,8 +36,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Imports settlement files and makes their statements. A refusal is a {@link ProblemException}, and stores nothing. The controllers check
- * the operator's role. Thread-safe.
+ * Imports providers' settlement files, and builds each file's statement: how the file differs from our records. A refusal is a
+ * {@link ProblemException}, and stores nothing. The controllers check the operator's role. Thread-safe.
  */
 @Component
 public final class Settlements {
@@ -46,14 +46,14 @@ public final class Settlements {
 
     private static final Logger LOG = LoggerFactory.getLogger(Settlements.class);
 
-    // The check of the largest file needs about 70 MiB.
+    // Bounds memory: validating one file of the maximum size needs about 70 MiB.
     private static final int MAX_CONCURRENT_FILES = 2;
 
     // How long an upload waits for the result. A typical day's file is done by then, so the operator need not poll.
     private static final Duration UPLOAD_WAIT = Duration.ofSeconds(3);
 
-    // With fewer refunds than this, a file in which we know none may be a quiet day on an account that other systems
-    // use too.
+    // A file with no refund that we know seems to be another account's, but only from this size: a smaller one may hold just the refunds of
+    // other systems that share the account.
     private static final int MIN_LINES_FOR_ACCOUNT_WARNING = 20;
 
     private static final long MAX_BYTES = 1L << 30;
@@ -100,9 +100,9 @@ public final class Settlements {
      * @return the file's state after a short wait; poll {@link #file} for its progress
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public SettlementFile upload(String provider, InputStream bytes, UploadOptions label, String operator)
+    public SettlementFile upload(String provider, InputStream bytes, UploadOptions options, String operator)
             throws IOException {
-        SettlementAccount account = account(provider);
+        SettlementAccount account = accountOrThrow(provider);
         UploadedFile upload = new UploadedFile();
         Runnable releaseSlot = () -> {};
         Thread storing = null;
@@ -111,20 +111,20 @@ public final class Settlements {
             SettlementFile known = files.find(provider, account.account(), sha256);
             boolean needsNoStoring = known != null
                     && (known.state().equals(SettlementFile.DONE) || filesInProgress.contains(known.id()));
-            if (known != null && needsNoStoring && label.expectedRefunds() == null) {
+            if (known != null && needsNoStoring && options.expectedRefunds() == null) {
                 return known;
             }
             releaseSlot = acquireUploadSlot(operator);
-            FileCheck check = check(upload, account, label.expectedRefunds());
+            FileCheck check = validate(upload, account, options.expectedRefunds());
             if (known != null && needsNoStoring) {
                 return known;
             }
-            String warning = known == null ? warning(check, account) : null;
-            if (warning != null && !label.force()) {
+            String warning = known == null ? findWarning(check, account) : null;
+            if (warning != null && !options.force()) {
                 throw new ProblemException(OperatorProblem.FILE_DOUBTFUL, "nothing was stored, because " + warning);
             }
             SettlementFile file = files.beginUpload(
-                    check.content(sha256, Truncate.text(label.name(), MAX_NAME_LENGTH), warning), operator);
+                    check.content(sha256, Truncate.text(options.name(), MAX_NAME_LENGTH), warning), operator);
             LOG.info(
                     "Settlement file {} of {} has {} refund lines",
                     file.id(),
@@ -135,8 +135,8 @@ public final class Settlements {
             storing = Thread.ofPlatform()
                     .daemon()
                     .name("settlement-" + file.id())
-                    .start(() -> store(file, upload, account, whenStored));
-            await(storing);
+                    .start(() -> storeAndCompare(file, upload, account, whenStored));
+            awaitBriefly(storing);
             return file(file.id());
         } finally {
             if (storing == null) {
@@ -176,11 +176,14 @@ public final class Settlements {
         return files.newest(FILES_LISTED);
     }
 
-    /** The current statement. {@code since}: a day in UTC or a time with its offset, in ISO 8601; null for the default. */
+    /**
+     * Compares the file with our present records. {@code since}: the start of the period, a day in UTC or a time with its offset, in ISO
+     * 8601; null for the default.
+     */
     public Statement statement(long id, @Nullable String since) {
         SettlementFile file = requireDone(id);
         return statements.build(
-                file, account(file.content().provider()).delay(), since == null ? null : parseSince(since));
+                file, accountOrThrow(file.content().provider()).delay(), since == null ? null : parseSince(since));
     }
 
     /** Throws unless the text is a valid reason for {@link #explain}. */
@@ -192,32 +195,35 @@ public final class Settlements {
         }
     }
 
-    /** Records the operator's explanation, which closes the refund's difference with this {@code digest}. Idempotent. */
+    /**
+     * Records the operator's explanation, which closes the difference between file and records that was shown with this {@code digest}.
+     * Idempotent.
+     */
     public void explain(long id, String providerRefundId, String digest, String reason, String operator) {
         checkReason(reason);
         SettlementFile file = requireDone(id);
         if (!statements.explain(
-                file, account(file.content().provider()).delay(), providerRefundId, digest, operator, reason.strip())) {
+                file, accountOrThrow(file.content().provider()).delay(), providerRefundId, digest, operator, reason.strip())) {
             throw new ProblemException(
                     OperatorProblem.DIFFERENCE_CHANGED,
                     "this refund has no such open difference now; look at the statement again");
         }
     }
 
-    /** Finishes a comparison that a crash has interrupted, so that a stored file takes effect even if nobody uploads it again. */
+    /** Finishes comparing a stored file with our records after a crash, so that nobody has to upload the file again. */
     @Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
     public void resumeInterruptedComparison() {
-        SettlementFile left = files.findInterruptedComparison();
-        if (left != null && filesInProgress.add(left.id())) {
+        SettlementFile interrupted = files.findInterruptedComparison();
+        if (interrupted != null && filesInProgress.add(interrupted.id())) {
             try {
-                files.compare(left);
+                files.compare(interrupted);
             } finally {
-                filesInProgress.remove(left.id());
+                filesInProgress.remove(interrupted.id());
             }
         }
     }
 
-    private static FileCheck check(UploadedFile upload, SettlementAccount account, @Nullable Long refunds)
+    private static FileCheck validate(UploadedFile upload, SettlementAccount account, @Nullable Long refunds)
             throws IOException {
         try (CsvFile csv = upload.csv()) {
             FileCheck check = new FileCheck(csv, account);
@@ -232,7 +238,7 @@ public final class Settlements {
         }
     }
 
-    private @Nullable String warning(FileCheck check, SettlementAccount account) {
+    private @Nullable String findWarning(FileCheck check, SettlementAccount account) {
         if (check.warning() == null
                 && check.sample().size() >= MIN_LINES_FOR_ACCOUNT_WARNING
                 && !files.knowsAny(account.provider(), account.account(), check.sample())) {
@@ -242,7 +248,7 @@ public final class Settlements {
         return check.warning();
     }
 
-    private void store(SettlementFile file, UploadedFile upload, SettlementAccount account, Runnable releaseSlot) {
+    private void storeAndCompare(SettlementFile file, UploadedFile upload, SettlementAccount account, Runnable releaseSlot) {
         filesInProgress.add(file.id());
         try (upload) {
             if (file.state().equals(SettlementFile.STORING)) {
@@ -275,7 +281,7 @@ public final class Settlements {
         files.markStored(file.id());
     }
 
-    private static void await(Thread storing) {
+    private static void awaitBriefly(Thread storing) {
         try {
             storing.join(UPLOAD_WAIT);
         } catch (InterruptedException stopping) {
@@ -292,7 +298,7 @@ public final class Settlements {
         return file;
     }
 
-    private SettlementAccount account(String provider) {
+    private SettlementAccount accountOrThrow(String provider) {
         return accounts.stream()
                 .filter(account -> account.provider().equals(provider))
                 .findFirst()

@@ -17,79 +17,79 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Prints the statement of a settlement file, in the JSON form of the operator API, as plain text for archiving. */
+/** Prints a statement (how a settlement file differs from our records), given as the operator API's JSON, as plain text. */
 public record StatementText(PrintWriter out, JsonNode statement) {
 
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final List<String> SUMS =
+    private static final List<String> TOTAL_COLUMNS =
             List.of("refunded_in_file", "refunded_in_books", "came_back_in_file", "came_back_in_books", "carried_over");
 
-    private static final JsonMapper AS_IN_THE_API = JsonMapper.builder()
+    private static final JsonMapper SNAKE_CASE_MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .build();
 
-    /** The text that the command prints for this statement. */
+    /** The text that {@code ./refunds settlement} prints for this statement. */
     public static String of(Statement statement) {
         StringWriter text = new StringWriter();
-        new StatementText(new PrintWriter(text), AS_IN_THE_API.valueToTree(statement)).print();
+        new StatementText(new PrintWriter(text), SNAKE_CASE_MAPPER.valueToTree(statement)).print();
         return text.toString();
     }
 
     public void print() {
         JsonNode file = statement.path("file");
         JsonNode content = file.path("content");
-        line("Settlement statement of " + text(content, "provider") + ", account " + text(content, "account"));
-        line("  file     " + text(content, "name") + " (" + text(content, "format") + ", "
+        printLine("Settlement statement of " + text(content, "provider") + ", account " + text(content, "account"));
+        printLine("  file     " + text(content, "name") + " (" + text(content, "format") + ", "
                 + text(content, "refund_lines") + " refund lines)");
-        line("  SHA-256  " + text(content, "sha256"));
-        line("  uploaded  " + time(file, "uploaded_at") + " by " + text(file, "uploaded_by"));
-        line("  books    " + time(statement, "since") + " to " + time(statement, "until") + ", as they were at "
-                + time(statement, "made_at"));
+        printLine("  SHA-256  " + text(content, "sha256"));
+        printLine("  uploaded  " + formatTime(file, "uploaded_at") + " by " + text(file, "uploaded_by"));
+        printLine("  books    " + formatTime(statement, "since") + " to " + formatTime(statement, "until") + ", as they were at "
+                + formatTime(statement, "made_at"));
         if (content.hasNonNull("ignored_warning")) {
-            line("  forced   although " + text(content, "ignored_warning"));
+            printLine("  forced   although " + text(content, "ignored_warning"));
         }
         if (content.hasNonNull("skipped_rows")) {
-            line("  not read " + text(content, "skipped_rows")
+            printLine("  not read " + text(content, "skipped_rows")
                     + ": these rows may be refunds or disputes, so look at them in the file");
         }
         if (!InstalledProviders.marksItsEnd(text(content, "format"))) {
-            line(
+            printLine(
                     "  This kind of file does not show whether it is complete; --refunds N checks it against the provider's summary.");
         }
         if (statement.path("booked_after_last_row").asLong() > 0) {
-            line("  " + text(statement, "booked_after_last_row")
+            printLine("  " + text(statement, "booked_after_last_row")
                     + " refunds were booked after its last row and are in no file yet.");
         }
-        totals();
-        statement.path("counts").forEach(this::differences);
+        printTotals();
+        statement.path("counts").forEach(this::printDifferences);
         long open = statement.path("open").asLong();
-        line("");
-        line(open == 0 ? "Nothing is open." : open + (open == 1 ? " difference is open." : " differences are open."));
+        printLine("");
+        printLine(open == 0 ? "Nothing is open." : open + (open == 1 ? " difference is open." : " differences are open."));
     }
 
-    private void totals() {
+    private void printTotals() {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         for (JsonNode total : statement.path("totals")) {
             var row = rows.addObject();
-            for (String sum : SUMS) {
+            for (String sum : TOTAL_COLUMNS) {
                 long count = total.path(sum).path("count").asLong();
                 Money amount = new Money(total.path(sum).path("minor").asLong(), text(total, "currency"));
                 row.put(sum, count == 0 ? "-" : amount + " (" + count + ")");
             }
         }
-        TextTables.section(out, "Totals (and number of refunds)", rows, String.join(" ", SUMS));
+        TextTables.section(out, "Totals (and number of refunds)", rows, String.join(" ", TOTAL_COLUMNS));
         if (statement.path("amounts_not_compared").asLong() > 0) {
-            line("  The file has " + text(statement, "amounts_not_compared")
+            printLine("  The file has " + text(statement, "amounts_not_compared")
                     + " refunds only in the payout's currency, so their"
                     + " amounts were not compared. Download it with all columns.");
         }
         if (statement.path("refunds_before_since").asLong() > 0) {
-            line("  Left out by --since: " + text(statement, "refunds_before_since") + " refunds of the file.");
+            printLine("  Left out by --since: " + text(statement, "refunds_before_since") + " refunds of the file.");
         }
     }
 
-    private void differences(JsonNode kind) {
+    private void printDifferences(JsonNode kind) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         List<JsonNode> differences = statement
                 .path("differences")
@@ -102,10 +102,10 @@ public record StatementText(PrintWriter out, JsonNode statement) {
                     .put("open", difference.path("open").asBoolean() ? "yes" : "no")
                     .put("refund_id", text(difference, "provider_refund_id"))
                     .put("line", text(difference, "line"))
-                    .put("in_file", money(difference.path("in_file")))
+                    .put("in_file", formatMoney(difference.path("in_file")))
                     .put(
                             "in_books",
-                            money(books.path("amount"))
+                            formatMoney(books.path("amount"))
                                     + (difference.path("is_return").asBoolean() ? " back" : ""))
                     .put("state", text(books, "state"))
                     .put(
@@ -114,33 +114,33 @@ public record StatementText(PrintWriter out, JsonNode statement) {
                                     ? "made outside"
                                     : text(books, "operation_key"));
         }
-        line("");
-        line(text(kind, "title") + " [" + text(kind, "name") + "]: " + text(kind, "count") + ", of which "
+        printLine("");
+        printLine(text(kind, "title") + " [" + text(kind, "name") + "]: " + text(kind, "count") + ", of which "
                 + text(kind, "open") + " open");
-        line("  " + text(kind, "advice"));
+        printLine("  " + text(kind, "advice"));
         TextTables.print(out, rows, "open refund_id line in_file in_books state our_refund");
         for (JsonNode difference : differences) {
             JsonNode given = difference.path("explanation");
             if (given.isObject()) {
-                line("  " + text(difference, "provider_refund_id") + " explained by " + text(given, "by") + ", "
-                        + time(given, "at") + ": " + text(given, "reason"));
+                printLine("  " + text(difference, "provider_refund_id") + " explained by " + text(given, "by") + ", "
+                        + formatTime(given, "at") + ": " + text(given, "reason"));
             }
         }
         if (kind.path("not_listed").asLong() > 0) {
-            line("  and " + text(kind, "not_listed") + " more, which are listed once these are cleared");
+            printLine("  and " + text(kind, "not_listed") + " more, which are listed once these are cleared");
         }
     }
 
-    private void line(String text) {
+    private void printLine(String text) {
         out.println(TextTables.clean(text));
     }
 
-    private static String money(JsonNode money) {
+    private static String formatMoney(JsonNode money) {
         return money.isObject() ? new Money(money.path("minor").asLong(), text(money, "currency")).toString() : "-";
     }
 
-    private static String time(JsonNode object, String field) {
-        return TIME.format(Instant.parse(text(object, field)));
+    private static String formatTime(JsonNode object, String field) {
+        return TIME_FORMAT.format(Instant.parse(text(object, field)));
     }
 
     private static String text(JsonNode object, String field) {

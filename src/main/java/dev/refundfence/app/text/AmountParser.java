@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AmountParser {
 
-    private static final Pattern IN_TAIWAN =
+    private static final Pattern TWD_AMOUNT =
             Pattern.compile("(?:NT\\$)?((?:\\d+|[1-9]\\d{0,2}(?:,\\d{3}){1,3})(?:\\.\\d+)?)");
 
     private AmountParser() {}
@@ -21,7 +21,7 @@ public final class AmountParser {
     public static @Nullable Money parse(String text, String currency) {
         String plain = text;
         if (currency.equals("TWD")) {
-            Matcher typed = IN_TAIWAN.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC));
+            Matcher typed = TWD_AMOUNT.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC));
             // Refuse superscripts and the like, which normalising turns into digits: 5² would become 52.
             plain = typed.matches()
                             && text.chars().noneMatch(letter -> Character.getType(letter) == Character.OTHER_NUMBER)

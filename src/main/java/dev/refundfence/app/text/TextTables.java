@@ -18,7 +18,7 @@ public final class TextTables {
     public static void fields(PrintWriter out, JsonNode object) {
         object.properties().stream()
                 .filter(field -> !field.getValue().isNull())
-                .forEach(field -> out.printf("  %-20s %s%n", field.getKey(), clean(string(field.getValue()))));
+                .forEach(field -> out.printf("  %-20s %s%n", field.getKey(), clean(asText(field.getValue()))));
         out.flush();
     }
 
@@ -39,7 +39,7 @@ public final class TextTables {
                 .map(name -> name.toUpperCase(Locale.ROOT).replace('_', ' '))
                 .toList());
         rows.forEach(row ->
-                lines.add(columns.stream().map(name -> text(row.path(name))).toList()));
+                lines.add(columns.stream().map(name -> cellText(row.path(name))).toList()));
         int[] widths = new int[columns.size()];
         lines.forEach(line ->
                 Arrays.setAll(widths, i -> Math.max(widths[i], line.get(i).length())));
@@ -54,12 +54,12 @@ public final class TextTables {
         out.flush();
     }
 
-    private static String text(JsonNode value) {
-        String text = value.isNull() || value.isMissingNode() ? "-" : clean(string(value));
+    private static String cellText(JsonNode value) {
+        String text = value.isNull() || value.isMissingNode() ? "-" : clean(asText(value));
         return text.length() <= MAX_CELL_WIDTH ? text : text.substring(0, MAX_CELL_WIDTH - 1) + "…";
     }
 
-    private static String string(JsonNode value) {
+    private static String asText(JsonNode value) {
         return value.asString(value.toString());
     }
 

@@ -18,12 +18,12 @@ import java.util.HexFormat;
 import org.springframework.util.StreamUtils;
 
 /**
- * A temporary copy of an uploaded file, which can be read more than once. Files hold customers' names, so only the
- * owner can read the copy. On Unix it is unlinked at once, and so cannot outlive the process. Not thread-safe.
+ * A temporary copy of an uploaded file, which can be read more than once. Files hold customers' names, so only this process's OS user can
+ * read the copy. On Unix it is unlinked at once, and so cannot outlive the process. Not thread-safe.
  */
 public final class UploadedFile implements Closeable {
 
-    private static final int CHUNK = 64 * 1024;
+    private static final int BUFFER_BYTES = 64 * 1024;
 
     private final FileChannel copy;
 
@@ -37,17 +37,17 @@ public final class UploadedFile implements Closeable {
 
     /**
      * Copies the stream to disk, and returns its SHA-256 in hex. Throws a {@link ProblemException} if the stream breaks
-     * off or exceeds {@code mostBytes}, which must be a multiple of 1 MiB.
+     * off or exceeds {@code maxBytes}, which must be a multiple of 1 MiB.
      */
-    public String receive(InputStream bytes, long mostBytes) throws IOException {
+    public String receive(InputStream bytes, long maxBytes) throws IOException {
         MessageDigest digest = Sha256.newDigest();
         OutputStream into = Channels.newOutputStream(copy);
-        byte[] chunk = new byte[CHUNK];
+        byte[] chunk = new byte[BUFFER_BYTES];
         for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
-            if (copy.position() + length > mostBytes) {
+            if (copy.position() + length > maxBytes) {
                 throw new ProblemException(
                         RequestProblem.BODY_TOO_LARGE,
-                        "the file may have at most " + (mostBytes >> 20) + " MiB; upload it in parts");
+                        "the file may have at most " + (maxBytes >> 20) + " MiB; upload it in parts");
             }
             digest.update(chunk, 0, length);
             into.write(chunk, 0, length);

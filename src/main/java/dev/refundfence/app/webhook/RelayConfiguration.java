@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Delivers outgoing events: every instance runs one relay for each caller that has a receiver. Other callers are sent
- * nothing, but their old events are still pruned.
+ * Delivers our events as webhooks: every instance runs one relay (delivery loop) for each caller with a configured receiver URL. Other
+ * callers are sent nothing, but their old events are still pruned.
  */
 @Configuration(proxyBeanMethods = false)
 class RelayConfiguration {

@@ -32,9 +32,9 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Receives providers' webhooks. It verifies the signature on the raw bytes without using the database, stores the
- * evidence, and then responds. A duplicate is acknowledged too, because providers repeat a webhook until one succeeds.
- * Every refusal is logged with its cause.
+ * Receives providers' webhooks. It verifies the signature on the raw bytes without using the database, stores what the webhook reports, and
+ * then responds. A duplicate is acknowledged too, because providers repeat a webhook until one succeeds. Every refusal is logged with its
+ * cause.
  */
 @RestController
 class WebhookController {
@@ -47,7 +47,7 @@ class WebhookController {
     private final EvidenceInbox inbox;
     private final Bulkhead bulkhead;
 
-    /** One provider's webhook reader, with the provider and account under which its evidence is stored. */
+    /** One provider's webhook reader, with the provider and account under which its webhooks are stored. */
     private record Endpoint(Origin origin, WebhookReader reader) {}
 
     /** The problem codes that only webhooks get. */
@@ -131,7 +131,7 @@ class WebhookController {
     }
 
     /** The response to a rejected webhook. Only a sender that has authenticated itself is told the cause. */
-    private static ProblemException problem(String provider, WebhookMessage.Rejected rejected) {
+    private static ProblemException toProblem(String provider, WebhookMessage.Rejected rejected) {
         return switch (rejected) {
             case WebhookMessage.Forged forged ->
                 new ProblemException(RequestProblem.SIGNATURE_INVALID, "the signature is not valid for " + provider);
@@ -147,7 +147,7 @@ class WebhookController {
             case WebhookMessage.Batch batch -> batch.messages().forEach(each -> store(endpoint, each));
             case WebhookMessage.Rejected rejected -> {
                 logRefusal(provider, rejected.why());
-                throw problem(provider, rejected);
+                throw toProblem(provider, rejected);
             }
             case WebhookMessage.Authentic authentic -> store(endpoint, authentic.event());
             case WebhookMessage.Disputed(Dispute dispute) -> {
