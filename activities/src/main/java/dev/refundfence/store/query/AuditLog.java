@@ -13,7 +13,7 @@ import java.util.List;
 import org.jooq.Field;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that operators did, as {@link OperatorActions} has recorded it, newest first. Thread-safe. */
+/** Reads the log of everything that operators did, which {@link OperatorActions} writes. Newest first. Thread-safe. */
 public record AuditLog(Transactions transactions) {
     /**
      * One action.
@@ -22,8 +22,7 @@ public record AuditLog(Transactions transactions) {
      * @param action a stable word, listed in docs/how-to/desk.md
      * @param caller null unless it concerns one refund, named by {@code operationKey}, or one payment, named by
      *     {@code paymentId}
-     * @param amountMinor what the action books, or else the requested amount; null, like {@code currency}, if it
-     *     concerns no money
+     * @param amountMinor the amount that the action is about; null, like {@code currency}, if it concerns no money
      * @param detail what was done, such as a resolution's word or a provider's name
      * @param reason why the operator did it, in their own words
      * @param evidence what the operator has checked, in their own words
@@ -67,7 +66,7 @@ public record AuditLog(Transactions transactions) {
     /** At most {@code limit} entries. {@code after} is null for the first page. */
     public List<Entry> page(Filter filter, @Nullable PageCursor after, int limit) {
         Field<Instant> at = OPERATOR_ACTIONS.AT;
-        return transactions.read(sql -> sql.selectFrom(OPERATOR_ACTIONS.forceIndex(index(filter)))
+        return transactions.read(sql -> sql.selectFrom(OPERATOR_ACTIONS.forceIndex(chooseIndex(filter)))
                 .where(within(at, filter.from(), filter.until()))
                 .and(equalIfGiven(OPERATOR_ACTIONS.OPERATOR, filter.operator()))
                 .and(equalIfGiven(OPERATOR_ACTIONS.ACTION, filter.action()))
@@ -79,7 +78,7 @@ public record AuditLog(Transactions transactions) {
     }
 
     // The index is forced, because otherwise the server may read and sort the whole log.
-    private static String index(Filter filter) {
+    private static String chooseIndex(Filter filter) {
         if (filter.operationKey() != null) {
             return "ix_operator_actions_refund";
         }

@@ -37,7 +37,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     /** The size of a window whose rows lie next to each other on disk. */
     private static final int ADJACENT_WINDOW_SIZE = 10_000;
 
-    /** The size of a window whose rows may each be on a page of their own. */
+    /** The size of a window whose rows are scattered over the disk, so that each may cost a page read. */
     private static final int SCATTERED_WINDOW_SIZE = 1_000;
 
     static final Field<Long> ID = DSL.field(DSL.name("candidates", "id"), Long.class);
@@ -51,7 +51,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
      */
     record Window(Table<?> table, @Nullable PageCursor last) {}
 
-    /** A range of one index. Its rows are in the order of their time there, or are few enough to sort. */
+    /** A range of one index. Either the index orders its rows by time, or they are few enough to sort. */
     record Range(Table<?> index, Condition condition) {
 
         /** A range of the index of {@code refund_jobs} that has this name. */
@@ -64,7 +64,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     static Candidates of(RefundFilter filter, @Nullable SearchText text, Condition wanted) {
         RefundFilter.Ids ids = filter.ids();
         if (ids.paymentId() != null || ids.providerRefundId() != null || ids.bankReference() != null) {
-            return byRequestTime(filter, List.of(new Range(index(ids), wanted)), SCATTERED_WINDOW_SIZE);
+            return byRequestTime(filter, List.of(new Range(chooseIndex(ids), wanted)), SCATTERED_WINDOW_SIZE);
         }
         if (text != null) {
             return byRequestTime(filter, text.ranges(), SCATTERED_WINDOW_SIZE);
@@ -85,15 +85,15 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
                 : byRequestTime(filter, narrower, SCATTERED_WINDOW_SIZE);
     }
 
-    // Orders by the time of the request. A filter on the time of booking gives no lower bound for that time, because a
-    // refund may have been requested long before it was booked.
+    // Orders by the time of the request. With paidOnly the filter's period is about the time of payment, so its start
+    // is not applied here: a refund may have been requested long before it was paid.
     private static Candidates byRequestTime(RefundFilter filter, List<Range> ranges, int size) {
         Condition period = within(REFUND_JOBS.CREATED_AT, filter.paidOnly() ? null : filter.from(), filter.until());
         return new Candidates(ranges, REFUND_JOBS.CREATED_AT, REFUND_JOBS.ID, period, size);
     }
 
     // The index is forced, because otherwise the server may read all of the caller's refunds to save a sort.
-    private static String index(RefundFilter.Ids ids) {
+    private static String chooseIndex(RefundFilter.Ids ids) {
         if (ids.paymentId() != null) {
             return "ix_refund_jobs_payment";
         }
@@ -102,8 +102,8 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
 
     private static List<Range> rangesByCallerAndState(RefundFilter filter) {
         Condition caller = filter.caller() == null ? null : REFUND_JOBS.CALLER.eq(filter.caller());
-        // Nearly all refunds have succeeded, so an index on that state narrows nothing. One caller's list still uses
-        // it, because its pages are then full.
+        // Nearly all refunds have succeeded, so an index on that state narrows nothing. A search within one caller
+        // still uses it, because every row of a window then matches, and result pages are full.
         if (filter.states().isEmpty() || (caller == null && filter.states().contains(RefundState.SUCCEEDED))) {
             return caller == null ? List.of() : List.of(new Range("ix_refund_jobs_caller", caller));
         }

@@ -23,12 +23,12 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads payments for operators. No decision is based on these reads. Thread-safe. */
+/** Reads payments for display to operators. Nothing that moves money relies on these queries. Thread-safe. */
 public record PaymentQueries(Transactions transactions) {
-    /** The most rows in each list of the details. */
+    /** The most disputes or payments that one query returns. */
     public static final int MAX_ROWS = 50;
 
-    /** A payment, its disputes (the newest first) and the resolutions about it (the oldest first). */
+    /** A payment, its disputes (the newest first) and operators' decisions about it (the oldest first). */
     public record Details(
             StoredPayment stored,
             Instant registeredAt,
@@ -84,8 +84,8 @@ public record PaymentQueries(Transactions transactions) {
     }
 
     /**
-     * The payment with the newest outside refund that contradicts the setting {@code only-refunder}, by which nobody
-     * else refunds on this account. Null if there is no such refund, or the setting is off.
+     * The payment with the newest refund that somebody else made, although the setting {@code only-refunder} says that only we refund on
+     * this account. Null if there is no such refund, or the setting is off.
      */
     public @Nullable FlaggedPayment onlyRefunderViolation(String provider, String account, AccountTerms terms) {
         return transactions

@@ -21,7 +21,7 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a queued refund's place and when it will probably be sent. No decision is based on either.
+ * Estimates a waiting refund's place in its queue and when it will be sent to the provider. For display only.
  *
  * <p>For example, a refund is number 3,000 in its queue, a send takes two requests, and the provider allows 50 requests a second. The
  * refund is expected in two minutes. Other queues, look-ups and a slow provider make the send later than that. Thread-safe.
@@ -47,7 +47,7 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
         }
     }
 
-    /** Null unless the refund is due and waits in a queue for its send. */
+    /** The refund's place in its queue; null unless it is due and waits to be sent. */
     public @Nullable QueuePosition find(RefundDetails.Refund refund) {
         if (RefundState.of(refund.state()) != RefundState.READY) {
             return null;

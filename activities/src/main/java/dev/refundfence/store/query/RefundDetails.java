@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * Everything stored about one refund, for display. Times are the database's, in UTC; amounts are in minor units.
  *
  * @param refund its row
- * @param claims every claim, oldest first
- * @param evidence every observation, in the order of storing
+ * @param claims each time that a worker took the refund in order to call the provider, oldest first
+ * @param evidence the provider's replies, webhooks and other reports, in the order of storing
  * @param transitions every change of its state, oldest first
  * @param resolutions what operators proposed or applied, oldest first
- * @param hold the {@link HoldReason#word} of the reason for which it is held; null if it is not
+ * @param hold why it waits without a time limit, such as for an approval, as a {@link HoldReason#word}; null if it does not
  * @param stopReason the {@link StopReason#word} of the reason why its calls do not reach the provider; null if nothing
  *     stops them
  * @param cancelRequested whether its caller has cancelled it after a failover, so that it is neither sent nor paid by
@@ -37,9 +37,9 @@ public record RefundDetails(
         @Nullable String requestedBy) {
 
     /**
-     * The row of {@code refund_jobs}. {@code movedMinor} is the booked amount, which may differ from the requested one;
-     * null if nothing was booked. {@code movedCurrency} is null unless it differs from the requested currency.
-     * {@code batchId} is null for a single refund.
+     * The row of {@code refund_jobs}. {@code movedMinor} is the amount that was really paid, which may differ from the requested one; null
+     * if none is recorded. {@code movedCurrency} is null unless it differs from the requested currency. {@code batchId} is null for a
+     * single refund.
      */
     public record Refund(
             String operationKey,
@@ -72,8 +72,9 @@ public record RefundDetails(
     }
 
     /**
-     * A row of {@code refund_attempts}. At a provider without idempotency keys, {@code refundedMinor} is the payment's
-     * refunded total as this claim read it, and {@code paymentRead} is that reply. Otherwise both are null.
+     * A worker's exclusive right to make one call for the refund, and how that ended: a row of {@code refund_attempts}. At a provider
+     * without idempotency keys, {@code refundedMinor} is the total that the provider then showed as refunded from the payment, and
+     * {@code paymentRead} is that reply. Otherwise both are null.
      */
     public record Claim(
             long attempt,
@@ -87,7 +88,11 @@ public record RefundDetails(
             @Nullable Long refundedMinor,
             @Nullable String paymentRead) {}
 
-    /** A row of {@code provider_observations}. {@code payload} is cut after {@link Reviews#MAX_PAYLOAD_LENGTH} characters, and is {@code [erased]} after an erasure. {@code detail} is the provider's code or our own summary, and {@code reason} the provider's own sentence, which may be hostile or personal; null if there is none. */
+    /**
+     * A provider's report, such as a reply or a webhook: a row of {@code provider_observations}. {@code payload} is cut after
+     * {@link Reviews#MAX_PAYLOAD_LENGTH} characters, or is {@code [erased]}. {@code detail} is the provider's code or our own summary, and
+     * {@code reason} the provider's own sentence, which may be hostile or personal; null if there is none.
+     */
     public record Observation(
             long id,
             String kind,

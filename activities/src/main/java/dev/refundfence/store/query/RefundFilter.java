@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *     reference, a requested amount in major units, or the number that a key or a payment's id ends in, such as 20377
  *     for {@code order-20377}. Its case is ignored
  * @param currency the requested currency
- * @param paidOnly whether to select only refunds that this service has paid. The period then applies to the time of
- *     booking, and otherwise to the time of the request
+ * @param paidOnly whether to select only refunds that this service has paid. The period then applies to the time at which they were
+ *     recorded as paid, and otherwise to the time of the request
  * @param from the period's start, inclusive
  * @param until the period's end, exclusive
  * @param ids what must match exactly
@@ -31,7 +31,7 @@ public record RefundFilter(
         Ids ids) {
 
     /**
-     * A refund's ids, each null for all. {@code paymentId} is the caller's own, so the filter must name the caller too.
+     * A refund's ids; a null one does not filter. {@code paymentId} is unique only within a caller, so the filter must name the caller too.
      */
     public record Ids(
             @Nullable String paymentId,

@@ -35,7 +35,7 @@ import org.jooq.SelectSelectStep;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Reads refunds for operators and callers. No decision is based on these reads. Thread-safe. */
+/** Reads refunds for display to operators and callers. Nothing that moves money relies on these queries. Thread-safe. */
 public record RefundQueries(Transactions transactions) {
     // The most rows in each list of a refund's details. Only a bug produces more; inspect the database then.
     private static final int MAX_DETAIL_ROWS = 1_000;
@@ -81,7 +81,7 @@ public record RefundQueries(Transactions transactions) {
         });
     }
 
-    /** Whether a send of this stored refund may be among commits that the database has lost. */
+    /** Whether a database failover may have lost the record that this refund was sent to its provider. The refund must exist. */
     public boolean mayHaveLostSend(RefundKey key) {
         return transactions.read(sql -> {
             RefundJobsRecord job = Objects.requireNonNull(Jobs.find(sql, key));
@@ -121,8 +121,8 @@ public record RefundQueries(Transactions transactions) {
         var evidence = evidence(sql, jobId);
         var transitions = transitions(sql, jobId);
         var resolutions = resolutions(sql, REVIEW_RESOLUTIONS.JOB_ID.eq(jobId));
-        // Read the refund's row after its history. Otherwise the desk could show an old state beside the newest
-        // history, and would take that page for up to date.
+        // Read the refund's row after the lists above. Otherwise the operators' page could show an old state beside the
+        // newest events, and would consider itself up to date.
         return new RefundDetails(
                 selectRefund(sql)
                         .from(REFUND_JOBS)

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds and lists refunds, for operators and for callers. Each statement reads a bounded number of rows. Thread-safe. */
 public record RefundSearch(Transactions transactions) {
-    private static final int EXPORT_PAGE = 2_000;
+    private static final int EXPORT_PAGE_SIZE = 2_000;
 
-    // Selects the refunds that another system made, and that a caller has only declared to us. They have attempt 0,
-    // which spares most rows the subquery. With EXISTS in place of the count, the server may read all transitions.
-    private static final Condition IS_DECLARED = REFUND_JOBS
+    // Selects the refunds that another system made, and that a caller has only told us of. Testing attempt = 0 first
+    // spares most rows the subquery. With EXISTS in place of the count, the server may read all transitions.
+    private static final Condition IS_MADE_ELSEWHERE = REFUND_JOBS
             .ATTEMPT
             .eq(0L)
             .and(DSL.field(DSL.selectCount()
@@ -57,7 +57,7 @@ public record RefundSearch(Transactions transactions) {
      * The total of the matches in one currency and state.
      *
      * @param declared whether another system made these refunds
-     * @param minor the sum of the booked amounts, with the requested amount where nothing is booked
+     * @param minor the sum of the paid amounts, with the requested amount for an unpaid refund
      */
     public record Sum(String currency, RefundState state, boolean declared, long count, BigInteger minor) {
         private Sum plus(Sum other) {
@@ -99,7 +99,7 @@ public record RefundSearch(Transactions transactions) {
         PageCursor next = null;
         do {
             PageCursor after = next;
-            Page page = transactions.read(sql -> plan.page(sql, after, EXPORT_PAGE));
+            Page page = transactions.read(sql -> plan.page(sql, after, EXPORT_PAGE_SIZE));
             page.items().forEach(reader);
             next = page.next();
         } while (next != null);
@@ -154,7 +154,7 @@ public record RefundSearch(Transactions transactions) {
                     filter.ids().batchId() == null
                             ? DSL.noCondition()
                             : REFUND_JOBS.BATCH_ID.eq(filter.ids().batchId()),
-                    filter.paidOnly() ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_DECLARED) : DSL.noCondition(),
+                    filter.paidOnly() ? REFUND_JOBS.MOVED_MINOR.isNotNull().andNot(IS_MADE_ELSEWHERE) : DSL.noCondition(),
                     within(
                             filter.paidOnly() ? REFUND_JOBS.CLOSED_AT : REFUND_JOBS.CREATED_AT,
                             filter.from(),
@@ -166,14 +166,14 @@ public record RefundSearch(Transactions transactions) {
             Window window = candidates.window(sql, after);
             // One extra row shows whether another page follows.
             Table<?> matches = DSL.select(Candidates.AT, Candidates.ID)
-                    .from(rows(window.table()))
+                    .from(joinRefunds(window.table()))
                     .where(wanted)
                     .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
                     .limit(limit + 1)
                     .asTable("candidates");
             Result<Record> found = RefundQueries.selectRefund(sql)
                     .select(Candidates.AT)
-                    .from(rows(matches))
+                    .from(joinRefunds(matches))
                     .orderBy(Candidates.AT.desc(), Candidates.ID.desc())
                     .fetch();
             return new Page(
@@ -187,14 +187,14 @@ public record RefundSearch(Transactions transactions) {
         List<Sum> sums(DSLContext sql, Window window) {
             Field<String> currency = DSL.coalesce(REFUND_JOBS.MOVED_CURRENCY, REFUND_JOBS.CURRENCY)
                     .as("moved_in");
-            Field<Boolean> declared = DSL.field(IS_DECLARED).as("declared");
+            Field<Boolean> declared = DSL.field(IS_MADE_ELSEWHERE).as("declared");
             return sql.select(
                             currency,
                             REFUND_JOBS.STATE,
                             declared,
                             DSL.count(),
                             DSL.sum(DSL.coalesce(REFUND_JOBS.MOVED_MINOR, REFUND_JOBS.AMOUNT_MINOR)))
-                    .from(rows(window.table()))
+                    .from(joinRefunds(window.table()))
                     .where(wanted)
                     .groupBy(currency, REFUND_JOBS.STATE, declared)
                     .orderBy(currency)
@@ -206,7 +206,7 @@ public record RefundSearch(Transactions transactions) {
                             row.value5().toBigIntegerExact()));
         }
 
-        private static Table<?> rows(Table<?> candidates) {
+        private static Table<?> joinRefunds(Table<?> candidates) {
             return candidates.straightJoin(REFUND_JOBS.forceIndex("PRIMARY")).on(REFUND_JOBS.ID.eq(Candidates.ID));
         }
     }

@@ -30,8 +30,7 @@ import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
 /**
- * The text of the desk's search box as SQL. The text may be an id, a bank reference or an amount, and all readings are
- * searched.
+ * Turns the text of the operators' search box into SQL. It may be an id, a bank reference or an amount, and is searched as each of these.
  *
  * @param ranges the index ranges that contain all matches
  * @param matches selects the matches in {@code refund_jobs}
@@ -41,12 +40,12 @@ record SearchText(List<Range> ranges, Condition matches) {
     // An amount in upper case without blanks, such as €15, EUR1.500,00 or 1,500YEN.
     private static final Pattern AMOUNT = Pattern.compile("(?:(?<before>[A-Z]{3})|[A-Z]{0,2}\\p{Sc})?"
             + "(?<number>\\d[\\d.,']{0,23})(?:YEN|(?:EURO|DOLLAR|POUND|FRANC)S?|(?<after>[A-Z]{3})|\\p{Sc})?");
-    // As a customer writes it: 20377, #20377, order 20377.
-    private static final Pattern NUMBER = Pattern.compile("(?:\\p{L}+[.:]?\\h+){0,2}#?(\\d{1,20})");
-    private static final Pattern NUMBERED_ID = Pattern.compile("(.*\\D)?(\\d+)");
-    private static final int SAMPLED_REFUNDS = 200;
+    // An order number as a customer writes it: 20377, #20377, order 20377.
+    private static final Pattern ORDER_NUMBER = Pattern.compile("(?:\\p{L}+[.:]?\\h+){0,2}#?(\\d{1,20})");
+    private static final Pattern ID_ENDING_IN_DIGITS = Pattern.compile("(.*\\D)?(\\d+)");
+    private static final int PREFIX_SAMPLE_SIZE = 200;
     private static final int MAX_PREFIXES = 10;
-    private static final Pattern WHOLE = Pattern.compile("\\d+|\\d{1,3}([.,']\\d{2,3})*[.,']\\d{3}");
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d+|\\d{1,3}([.,']\\d{2,3})*[.,']\\d{3}");
 
     private static final Map<Integer, List<String>> CURRENCIES_BY_DECIMALS = Currency.getAvailableCurrencies().stream()
             .collect(Collectors.groupingBy(
@@ -64,7 +63,7 @@ record SearchText(List<Range> ranges, Condition matches) {
             ranges.add(new Range("ix_refund_jobs_payment", ofPayment));
             matches.add(ofPayment);
         }
-        for (Amount amount : amounts(text)) {
+        for (Amount amount : possibleAmounts(text)) {
             Condition ofAmount = REFUND_JOBS.AMOUNT_MINOR.eq(amount.minor());
             ranges.add(new Range("ix_refund_jobs_amount", ofAmount));
             matches.add(ofAmount.and(REFUND_JOBS.CURRENCY.in(amount.currencies())));
@@ -84,7 +83,7 @@ record SearchText(List<Range> ranges, Condition matches) {
             ids.addAll(CaseInsensitiveLookup.spellings(
                     sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
         }
-        Matcher typed = NUMBER.matcher(text);
+        Matcher typed = ORDER_NUMBER.matcher(text);
         if (!typed.matches() || Money.isCurrency(text.replaceFirst("\\h.*", "").toUpperCase(Locale.ROOT))) {
             return ids;
         }
@@ -94,11 +93,11 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY)
                 .from(REFUND_JOBS)
                 .orderBy(REFUND_JOBS.ID.desc())
-                .limit(SAMPLED_REFUNDS)
+                .limit(PREFIX_SAMPLE_SIZE)
                 .fetch()
                 .stream()
                 .flatMap(row -> Stream.of(row.value1(), row.value2()))
-                .map(NUMBERED_ID::matcher)
+                .map(ID_ENDING_IN_DIGITS::matcher)
                 .filter(Matcher::matches)
                 .collect(Collectors.groupingBy(
                         id -> Objects.toString(id.group(1), ""),
@@ -122,8 +121,8 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .fetch();
     }
 
-    // The names of all callers. The unique keys of payments and refunds begin with the caller, and there are few
-    // callers. So an id is found by listing them all, without a further index.
+    // The names of all callers. The unique keys of payments and refunds begin with the caller, so a query for an id
+    // lists these few names in order to use those keys, and needs no further index.
     static List<String> callers(DSLContext sql) {
         // One query for each caller, because SELECT DISTINCT would read the whole primary key in MariaDB.
         UnaryOperator<String> next = last -> sql.select(DSL.min(PAYMENTS.CALLER))
@@ -138,9 +137,9 @@ record SearchText(List<Range> ranges, Condition matches) {
         // Banks print a reference with blanks between groups of digits, so it is also tried without them.
         Set<String> references = spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, text);
         references.addAll(spellingsIn(sql, PROVIDER_OBSERVATIONS.BANK_REFERENCE, withoutBlanks(text)));
-        Select<Record1<Long>> named = jobs(REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
-                .union(jobs(REFUND_JOBS.PROVIDER_REFUND_ID.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
-                .union(jobs(REFUND_JOBS.PROVIDER_KEY.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
+        Select<Record1<Long>> named = selectRefundIds(REFUND_JOBS.CALLER.in(callers(sql)).and(REFUND_JOBS.OPERATION_KEY.in(keys)))
+                .union(selectRefundIds(REFUND_JOBS.PROVIDER_REFUND_ID.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_REFUND_ID, text))))
+                .union(selectRefundIds(REFUND_JOBS.PROVIDER_KEY.in(spellingsIn(sql, REFUND_JOBS.PROVIDER_KEY, text))))
                 .union(withBankReference(references.toArray(String[]::new)));
         return sql.fetch(named).map(Record1::value1);
     }
@@ -163,21 +162,21 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .where(PROVIDER_OBSERVATIONS.BANK_REFERENCE.in(references));
     }
 
-    private static Select<Record1<Long>> jobs(Condition which) {
+    private static Select<Record1<Long>> selectRefundIds(Condition which) {
         return DSL.select(REFUND_JOBS.ID).from(REFUND_JOBS).where(which);
     }
 
     private record Amount(long minor, List<String> currencies) {}
 
     /** The amounts that the text may mean, in minor units. For example, "15" is 1500 in EUR and 15 in JPY. */
-    private static List<Amount> amounts(String text) {
+    private static List<Amount> possibleAmounts(String text) {
         Matcher typed = AMOUNT.matcher(withoutBlanks(text).toUpperCase(Locale.ROOT));
         if (!typed.matches()) {
             return List.of();
         }
         String code = typed.group("before") == null ? typed.group("after") : typed.group("before");
         List<Amount> amounts = new ArrayList<>();
-        for (BigDecimal number : numbers(typed.group("number"))) {
+        for (BigDecimal number : possibleNumbers(typed.group("number"))) {
             CURRENCIES_BY_DECIMALS.forEach((decimals, currencies) -> {
                 BigDecimal minor = number.movePointRight(decimals).stripTrailingZeros();
                 if (minor.scale() <= 0
@@ -191,17 +190,17 @@ record SearchText(List<Range> ranges, Condition matches) {
     }
 
     /** The numbers that the digits may mean. Countries use point and comma differently, so "1,500" is 1500 or 1.5. */
-    private static List<BigDecimal> numbers(String digits) {
+    private static List<BigDecimal> possibleNumbers(String digits) {
         int last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
-        Stream<String> whole = WHOLE.matcher(digits).matches() ? Stream.of(ungrouped(digits)) : Stream.empty();
+        Stream<String> whole = WHOLE_NUMBER.matcher(digits).matches() ? Stream.of(digitsOnly(digits)) : Stream.empty();
         Stream<String> withDecimals =
-                last > 0 && WHOLE.matcher(digits.substring(0, last)).matches()
-                        ? Stream.of(ungrouped(digits.substring(0, last)) + "." + ungrouped(digits.substring(last + 1)))
+                last > 0 && WHOLE_NUMBER.matcher(digits.substring(0, last)).matches()
+                        ? Stream.of(digitsOnly(digits.substring(0, last)) + "." + digitsOnly(digits.substring(last + 1)))
                         : Stream.empty();
         return Stream.concat(whole, withDecimals).map(BigDecimal::new).toList();
     }
 
-    private static String ungrouped(String digits) {
+    private static String digitsOnly(String digits) {
         return digits.replaceAll("\\D", "");
     }
 

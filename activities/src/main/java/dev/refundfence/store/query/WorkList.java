@@ -31,12 +31,14 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The desk's inbox of what waits for a person: reviews, cases, proposals, returned refunds, holds and low balances. It
- * has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and provider; later ones appear as these are dealt
- * with. Thread-safe.
+ * The operators' inbox: refunds in manual review, questions about a payment's money, decisions that await approval, and refunds that
+ * bounced or wait for an approval, a dispute or funds. It has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and
+ * provider; later ones appear as these are dealt with. Thread-safe.
  */
 public record WorkList(Transactions transactions) {
-    /** The cause of a refund that waits for a top-up, whether the provider has refused it or queued it. */
+    /**
+     * The cause of a refund that waits because the merchant's balance at the provider is too low, whether it was refused or queued there.
+     */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
 
     private static final Set<String> OTHER_LISTED_WAITS = Set.of(
@@ -51,7 +53,7 @@ public record WorkList(Transactions transactions) {
     private static final Field<Instant> SINCE = DSL.field(DSL.name("since"), REFUND_JOBS.WAITING_SINCE.getDataType());
     private static final Field<String> PROVIDER = DSL.field(DSL.name("provider"), String.class);
     private static final Field<String> REASON = DSL.field(DSL.name("reason"), String.class);
-    // An entry's cause in SQL. It must agree with OpenReview.cause().
+    // The heading under which an entry is listed, computed in SQL. It must agree with OpenReview.cause().
     private static final Field<String> CAUSE = DSL.when(
                     DSL.field(DSL.name("awaiting_approval")).isNull().or(REASON.eq(DSL.inline(Reviews.HELD_APPROVAL))),
                     REASON)
@@ -85,8 +87,8 @@ public record WorkList(Transactions transactions) {
     }
 
     /**
-     * A page of the entries that operators can decide by a resolution, the oldest first. Unlike {@link #page}, this
-     * reaches any number of entries, because it reads from {@code after} on. A null filter selects all.
+     * A page of the entries that wait for a decision or an approval, the oldest first. Unlike {@link #page}, this reaches any number of
+     * entries, because it reads from {@code after} on. A null filter selects all.
      */
     public List<OpenReview> decidable(
             @Nullable String reason, @Nullable String provider, @Nullable PageCursor after, int limit) {

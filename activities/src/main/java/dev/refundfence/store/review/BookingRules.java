@@ -17,22 +17,25 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for {@code confirm_succeeded}, by which operators record a refund as paid and name the provider's refund that paid it. */
+/**
+ * The rules for {@code confirm_succeeded}, by which operators book a refund (record it as paid) and name the provider's refund that paid
+ * it. An outflow is our record of money that went back to the customer, such as that provider's refund.
+ */
 record BookingRules(DecisionFacts situation) {
 
     /**
      * One operator suffices only if the named outflow is confirmed, not pending, and the only one that pays this refund, and if the amount
      * is within the four-eyes threshold.
      */
-    boolean needsSecondOperator(Details details, OperatorPermissions staff) {
+    boolean needsSecondOperator(Details details, OperatorPermissions permissions) {
         OutflowsRecord row = namedOutflow(details);
         Money moved = details.moved(situation.requestedAmount());
         return row == null
                 || !situation.refundRow().getId().equals(row.getJobId())
                 || !Outflows.toOutflow(row).isConfirmed()
-                // Without a proof, only a settlement file or an operator may have linked the outflow to this refund.
+                // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
                 || (row.getProven() == null && Outflows.toOutflow(row).source().isRefutable())
-                // Operators have decided on this outflow or relied on it, and no decision of theirs stands now.
+                // Operators once decided on this outflow or relied on it, and that decision no longer stands.
                 || (row.getWatched() && !row.getOverruled())
                 || !moved.equals(Outflows.toOutflow(row).amount())
                 || situation.books().outflowsOf(situation.refund()).stream()
@@ -41,11 +44,11 @@ record BookingRules(DecisionFacts situation) {
                 || Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.PENDING
                 || Holds.lacksApproval(situation.sql(), situation.refundRow(), situation.payment())
                 || !moved.currency().equals(situation.requestedAmount().currency())
-                || !staff.mayDecideAlone(situation.requestedAmount())
-                || !staff.mayDecideAlone(moved);
+                || !permissions.mayDecideAlone(situation.requestedAmount())
+                || !permissions.mayDecideAlone(moved);
     }
 
-    /** The details that an operator will probably give: the outflow that pays the refund, or else one that may have paid it. */
+    /** What an operator will probably enter: the outflow that pays the refund, or else one that may have paid it. */
     Details likelyDetails() {
         Observation unclear = newestUnclearLookUp();
         if (unclear != null
@@ -70,7 +73,7 @@ record BookingRules(DecisionFacts situation) {
                 .orElse(Details.NONE);
     }
 
-    /** The newest look-up that could not tell whether the payment's refunded total includes our send; null if there is none. */
+    /** The newest look-up that could not tell whether the total that the provider shows as refunded includes our refund; null if none. */
     @Nullable
     Observation newestUnclearLookUp() {
         return situation.history().observations().stream()
@@ -113,9 +116,9 @@ record BookingRules(DecisionFacts situation) {
                     "the refund is booked as " + outflow.describe()
                             + " already, which is pending; wait for it, or use accept_difference");
         }
-        // Operators may replace an unproven amount, but only by giving moved_minor explicitly.
-        boolean binding = outflow.status().proven() != null || details.movedMinor() == null;
-        return reported == null || !binding || reported.equals(details.moved(situation.requestedAmount()))
+        // Operators may replace an amount that the provider has not confirmed, but only by giving moved_minor.
+        boolean isReportedAmountFinal = outflow.status().proven() != null || details.movedMinor() == null;
+        return reported == null || !isReportedAmountFinal || reported.equals(details.moved(situation.requestedAmount()))
                 ? null
                 : new Refused(
                         Obstacle.MOVED_MINOR_INVALID,
@@ -129,7 +132,7 @@ record BookingRules(DecisionFacts situation) {
                 "the provider's refund of that id belongs to another refund or payment");
     }
 
-    /** Whether the named outflow is the result of our own send. A refund of another amount under our key may have been made by hand. */
+    /** Whether our own send made the provider's refund that the operator names. One of another amount may have been made by hand. */
     boolean isResultOfOurSend(Details details) {
         return situation.ownOutflows(Kind.REFUND).stream()
                 .anyMatch(outflow -> outflow.reference().equals(details.providerRefundId())

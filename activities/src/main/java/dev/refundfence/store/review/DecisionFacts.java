@@ -39,10 +39,11 @@ import org.jooq.Record1;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts that a decision rests on. They are consistent if the payment was locked before they were read.
+ * What an operator's decision about a refund or payment is checked against. That includes the payment's outflows (refunds, chargebacks and
+ * transfers to the customer) and cases (questions for operators). Consistent only if the payment was locked before it was read.
  *
  * @param job the refund; null for a decision about the payment
- * @param newestResolution the newest resolution that an operator chose for the same refund or payment; null if there is none
+ * @param newestResolution the newest decision that an operator proposed for the same refund or payment; null if there is none
  */
 record DecisionFacts(
         DSLContext sql,
@@ -122,7 +123,7 @@ record DecisionFacts(
         return ownOutflows(Outflow.Kind.TRANSFER).stream().anyMatch(Outflow::isConfirmed);
     }
 
-    /** The outflows of this kind that pay the refund and are not reversed. */
+    /** The outflows of this kind that pay the refund, except those that failed, came back or were dismissed. */
     List<Outflow> ownOutflows(Outflow.Kind kind) {
         return books.outflowsOf(refund()).stream()
                 .filter(outflow -> outflow.kind() == kind)
@@ -205,7 +206,7 @@ record DecisionFacts(
                 .toList();
     }
 
-    private List<Outflow> shownSuspects() {
+    private List<Outflow> possibleDuplicateOutflows() {
         return job == null
                 ? List.of()
                 : Stream.concat(
@@ -217,7 +218,7 @@ record DecisionFacts(
                         .toList();
     }
 
-    private List<String> laterRefunds() {
+    private List<String> possibleDuplicateKeys() {
         return job == null
                 ? List.of()
                 : suspects().possibleDuplicates().stream()
@@ -225,13 +226,13 @@ record DecisionFacts(
                         .toList();
     }
 
-    private List<CasesRecord> ownCases() {
+    private List<CasesRecord> relevantCases() {
         return cases.stream()
                 .filter(stored -> job == null || job.row().getId().equals(stored.getJobId()))
                 .toList();
     }
 
-    /** A digest of the facts that an operator sees. It has times and counts, so it changes even if money came back and left again. */
+    /** A digest of what an operator sees, to detect stale decisions. It includes times, so it changes if money came back and left again. */
     String version() {
         List<@Nullable Object> facts = new ArrayList<>();
         Collections.addAll(
@@ -242,11 +243,11 @@ record DecisionFacts(
                 payment.getReadVersion(),
                 DisputeReports.eventDates(sql, payment),
                 newestResolution == null ? null : newestResolution.getId(),
-                Stream.concat(outflows().stream(), shownSuspects().stream())
+                Stream.concat(outflows().stream(), possibleDuplicateOutflows().stream())
                         .map(outflow -> outflow.fingerprint() + " " + outflow.confirmedAt())
                         .toList(),
-                laterRefunds(),
-                ownCases().stream()
+                possibleDuplicateKeys(),
+                relevantCases().stream()
                         .map(stored -> stored.getId() + " " + stored.getAccepted())
                         .toList());
         if (job != null) {
@@ -258,13 +259,13 @@ record DecisionFacts(
                     row.getAttempt(),
                     job.observations().size());
         } else {
-            Collections.addAll(facts, countOutflowEvents(), countDisputeLines());
+            Collections.addAll(facts, countOutflowWebhooks(), countDisputeLines());
         }
         return Sha256.hex(facts.toString()).substring(0, VERSION_LENGTH);
     }
 
-    /** Part of the version: a webhook that changes no outflow may still be newer than what the operator saw at the provider. */
-    private int countOutflowEvents() {
+    /** In {@link #version}, because even a webhook that changes no outflow may be newer than what the operator saw at the provider. */
+    private int countOutflowWebhooks() {
         return sql.selectCount()
                 .from(OUTFLOWS)
                 .join(PROVIDER_OBSERVATIONS)
@@ -276,7 +277,7 @@ record DecisionFacts(
                 .fetchSingle(Record1::value1);
     }
 
-    /** Part of the version too: a further settlement line may mean that a dispute's money came back or left again. */
+    /** The number of settlement lines about the payment's disputes. It is in {@link #version}: a new one may mean that money moved. */
     private int countDisputeLines() {
         return sql.fetchCount(
                 OUTFLOWS.join(SETTLEMENT_LINES).on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE)),
@@ -285,8 +286,9 @@ record DecisionFacts(
     }
 
     /**
-     * Whether the proposal can still be approved. An operator's proposal lapses when the {@link #version} changes. A proposal to send lasts
-     * while the refund is open and unchanged, because nobody would propose it again; its {@link #effect} shows what else has changed.
+     * Whether this decision, which waits for a second operator, can still be approved. An operator's proposal lapses when the
+     * {@link #version} changes. A refund request that waits for approval stays valid while the refund is open and unchanged, because nobody
+     * would propose it again. Changes of its payment show in its {@link #effect} instead.
      */
     boolean isCurrent(ReviewResolutionsRecord proposal) {
         return switch (proposal.getStatus()) {
@@ -303,14 +305,14 @@ record DecisionFacts(
         return job == null ? OtherMoney.NONE : OtherMoney.of(books, refund(), payment.getOutsideMinor());
     }
 
-    /** The effect text that an approval of this waiting proposal must quote. */
+    /** The text, such as {@code send 15.00 EUR}, that the approver of this proposal must quote to confirm what it does to the money. */
     String effect(ReviewResolutionsRecord proposal) {
         return proposal.getStatus().equals(Resolutions.REQUESTED)
                 ? SendProposal.effect(refundRow(), otherMoney())
                 : proposal.getEffect();
     }
 
-    /** The proposal that can be approved now; null if there is none. */
+    /** The proposed decision or refund request that a second operator can approve now; null if there is none. */
     private @Nullable ReviewResolutionsRecord approvableProposal() {
         if (job != null && Waits.hold(refundRow()) == HoldReason.APPROVAL) {
             return sql.selectFrom(REVIEW_RESOLUTIONS)
@@ -328,12 +330,12 @@ record DecisionFacts(
                 version(),
                 choices,
                 outflows().stream().map(books::entry).toList(),
-                shownSuspects().stream().map(books::entry).toList(),
-                laterRefunds(),
+                possibleDuplicateOutflows().stream().map(books::entry).toList(),
+                possibleDuplicateKeys(),
                 otherMoney(),
                 disputed(),
                 openDisputes(),
-                ownCases().stream().map(this::toStoredCase).toList(),
+                relevantCases().stream().map(this::toStoredCase).toList(),
                 proposal == null ? null : proposal.getId(),
                 proposal == null ? null : effect(proposal));
     }

@@ -3,9 +3,9 @@ package dev.refundfence.store.review;
 import dev.refundfence.provider.PaymentQuery;
 import java.time.Instant;
 
-/** How one transaction of a decision ends: with the answer, or with the need to read the payment at its provider and try again. */
+/** The result of one transaction of an operator's decision: the final answer, or a request to fetch the payment first and try again. */
 sealed interface DecisionStep permits ResolutionAnswer, DecisionStep.ReadFirst {
 
-    /** The decision is allowed so far, but the payment must be read first. {@code at}: the database's time before that read. */
+    /** The decision needs the payment's current state from its provider. {@code requestedAt}: the database's time before that call. */
     record ReadFirst(PaymentQuery query, Instant requestedAt) implements DecisionStep {}
 }

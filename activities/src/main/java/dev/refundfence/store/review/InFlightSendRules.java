@@ -14,12 +14,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses decisions that are unsafe while a send of the refund may still reach the provider, including a send whose record a failover may
- * have lost. Methods that return a {@link Refused} return null if the decision is allowed.
+ * Refuses operators' decisions that are unsafe while a send (our call that asks the provider to pay the refund) may still reach the
+ * provider. That includes a send whose record a database failover may have lost. A returned {@link Refused} is null if the decision is
+ * allowed.
  */
 record InFlightSendRules(RefundHistory history, ProviderContract contract) {
 
-    private static final Refused DATABASE_NOT_ADOPTED = new Refused(
+    private static final Refused DATABASE_MAY_HAVE_LOST_SEND = new Refused(
             Obstacle.LOOK_UP_FIRST,
             "the database may have lost a send: once it is resumed with --new-database, use look_up_again first");
 
@@ -30,7 +31,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
         return refused == null ? refusalUntilLookedUp() : refused;
     }
 
-    /** For booking the refund as a provider's refund that is not the result of our own send, which might then pay a second time. */
+    /** For recording the refund as paid by a provider's refund that our send did not make. Our send might then pay a second time. */
     @Nullable
     Refused refusalToBookOtherRefund() {
         return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayBeBehind()
@@ -38,7 +39,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                 : null;
     }
 
-    /** For dismissing the refund's outflow. Some providers execute a failed refund again when an unanswered send arrives late. */
+    /** For declaring that the provider's refund did not pay. Some providers retry a failed refund when an unanswered send arrives late. */
     @Nullable
     Refused refusalToDismiss() {
         return contract.isFailureFinal() || facts().lastUnansweredSendAt().isEmpty() ? null : refusalWhileInFlight();
@@ -54,7 +55,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                 : refused;
     }
 
-    /** Whether the provider has answered neither a send nor any look-up since, or a send may be lost and cannot be looked up. */
+    /** Whether the provider has answered neither a send nor any look-up since, or a failover may have lost a send that none can find. */
     boolean isProviderSilent() {
         return contract.lookup().findsWithoutId()
                 ? facts().lastUnansweredSendAt()
@@ -65,7 +66,7 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
 
     private @Nullable Refused refusalWhileInFlight() {
         if (facts().trust().check() == LossCheck.FAILED) {
-            return DATABASE_NOT_ADOPTED;
+            return DATABASE_MAY_HAVE_LOST_SEND;
         }
         if (facts().trust().check() == LossCheck.RESTARTED) {
             return new Refused(
@@ -83,7 +84,8 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
                 : null;
     }
 
-    // Demands a look-up after the last send. This applies only in review, because look_up_again is offered only there.
+    // Refuses until the refund has been looked up since its last unanswered send could have arrived. This applies only
+    // in manual review, because only there can operators ask for a look-up.
     private @Nullable Refused refusalUntilLookedUp() {
         return isInReview()
                         && contract.lookup().findsWithoutId()
@@ -96,12 +98,12 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
     }
 
     private boolean isKeyTooOld() {
-        // After a failure the key's age does not matter, because the next send uses a new provider key.
+        // After a failure the idempotency key's age does not matter, because the next send uses a new key.
         return (!history.hasRetryableFailure() && facts().isKeyTooOld(contract, history.now()))
                 || facts().trust().mayLostKeyHaveExpired(contract, history.now());
     }
 
-    // RefundPolicy sends a failed refund to review only when no recorded send can be executed any more.
+    // Such a refund need not wait: RefundPolicy puts it in review only when no recorded send can still be executed.
     private boolean isInReviewAfterFailure() {
         return isInReview() && facts().doubt() == null && history.hasRetryableFailure();
     }
@@ -110,8 +112,8 @@ record InFlightSendRules(RefundHistory history, ProviderContract contract) {
         return facts().doubt() == null && !facts().maySendHaveMovedMoney(contract) && facts().hasDeclinedSend();
     }
 
-    // When a send can no longer arrive. A send that a failover lost shows only in a read, which adds the visibility
-    // delay.
+    // The time after which a send that began at "sent" can no longer arrive. If a failover may have lost a send, this
+    // includes the time until a refund shows in the provider's look-ups, because only those can reveal that send.
     private Instant latestArrival(Instant sent) {
         return sent.plus(facts().doubt() == null ? contract.timeLimits().maxInFlight() : contract.sendVisibleWithin());
     }

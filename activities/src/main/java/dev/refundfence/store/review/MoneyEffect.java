@@ -3,7 +3,7 @@ package dev.refundfence.store.review;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Worded;
 
-/** What a resolution does to an amount of money: the verb in the text that an approver confirms. */
+/** What an operator's decision does to an amount of money: the verb in the text that the approving operator confirms. */
 public enum MoneyEffect implements Worded {
     NONE,
     SEND,

@@ -17,7 +17,7 @@ public record OperatorPermissions(Function<String, Set<Role>> roles, Map<String,
 
     /** What an operator may do besides reading. */
     public enum Role {
-        /** Proposes resolutions and asks for refunds. */
+        /** Proposes decisions about refunds and payments, and requests refunds. */
         REVIEWER,
         /** Approves what another operator has proposed or asked for. */
         APPROVER
@@ -34,7 +34,7 @@ public record OperatorPermissions(Function<String, Set<Role>> roles, Map<String,
         return roles.apply(operator.toLowerCase(Locale.ROOT)).contains(role);
     }
 
-    /** Whether the operator may turn a proposal or a request down. */
+    /** Whether the operator may reject a proposed decision, or a refund request that waits for approval. */
     public boolean mayReject(String operator) {
         return hasRole(operator, Role.REVIEWER) || hasRole(operator, Role.APPROVER);
     }

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 /** Lists and dismisses orphans: reports of a provider that match none of our refunds or payments. */
 public final class Orphans {
 
-    /** How many observations without a refund one query examines. Dismissed orphans stay in the table, so the scan needs a bound. */
+    /** How many provider reports without a refund of ours one query examines. Dismissed orphans stay in the table, so it needs a bound. */
     public static final int SCAN_LIMIT = 10_000;
 
     private static final Table<?> OBSERVATIONS_BY_JOB =
             PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job");
     private static final ProviderObservations SAME_REFUND = PROVIDER_OBSERVATIONS.as("same_refund");
 
-    // A webhook says that a refund of another system has failed or was cancelled, so nobody needs to look at it.
+    // A webhook says that a refund of another system has failed or was cancelled, so it is not listed for operators.
     private static final Condition MOVED_NO_MONEY = SAME_REFUND
             .KIND
             .eq("event")
@@ -61,7 +61,7 @@ public final class Orphans {
     /**
      * A provider's report of a refund that is not ours.
      *
-     * @param id the observation
+     * @param id its row in {@code provider_observations}
      * @param provider the provider's name
      * @param account the merchant account it belongs to
      * @param kind the value of {@code provider_observations.kind}
@@ -97,10 +97,10 @@ public final class Orphans {
     }
 
     static long idBeforeRecent(DSLContext sql) {
-        return Objects.requireNonNullElse(idBeyondWindow(sql, DSL.noCondition(), SortOrder.DESC), 0L);
+        return Objects.requireNonNullElse(idBeyondScanLimit(sql, DSL.noCondition(), SortOrder.DESC), 0L);
     }
 
-    private static @Nullable Long idBeyondWindow(DSLContext sql, Condition start, SortOrder order) {
+    private static @Nullable Long idBeyondScanLimit(DSLContext sql, Condition start, SortOrder order) {
         return sql.select(PROVIDER_OBSERVATIONS.ID)
                 .from(OBSERVATIONS_BY_JOB)
                 .where(PROVIDER_OBSERVATIONS.JOB_ID.isNull(), start)
@@ -111,7 +111,7 @@ public final class Orphans {
     }
 
     static Page page(DSLContext sql, long after, int limit) {
-        Long end = idBeyondWindow(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
+        Long end = idBeyondScanLimit(sql, PROVIDER_OBSERVATIONS.ID.gt(after), SortOrder.ASC);
         List<Orphan> items = sql.select(Reviews.OBSERVATION_COLUMNS)
                 .select(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.as("account"))
                 .from(OBSERVATIONS_BY_JOB)
@@ -155,7 +155,9 @@ public final class Orphans {
         return notExists(DISMISSED_ORPHANS, DISMISSED_ORPHANS.OBSERVATION_ID.eq(observation.ID));
     }
 
-    /** Means NOT EXISTS, but makes MySQL use an index for each row. For a real NOT EXISTS it may first read the whole table. */
+    /**
+     * Equals NOT EXISTS, but makes MySQL probe an index for each row. For a real NOT EXISTS it may first read the whole subquery's table.
+     */
     static Condition notExists(Table<?> table, Condition... which) {
         return DSL.field(DSL.selectCount().from(table).where(which)).eq(DSL.inline(0));
     }

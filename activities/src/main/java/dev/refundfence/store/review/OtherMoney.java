@@ -6,8 +6,8 @@ import dev.refundfence.rules.PaymentBooks;
 import java.util.List;
 
 /**
- * The other money that has left a refund's payment or may leave it. Approvers are shown it, because it may be for the same debt. Amounts
- * are minor units of the payment's currency.
+ * What has been or may still be given back from a payment, apart from one refund. That refund's approver is shown this, because it may
+ * already pay the customer for the same thing. Amounts are minor units of the payment's currency.
  *
  * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard
  * @param refundsMinor the sum of the requested amounts of the other refunds that are {@link #paidOrOpen}

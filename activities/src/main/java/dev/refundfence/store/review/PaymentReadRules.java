@@ -17,18 +17,23 @@ import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Says which resolutions need a read of the payment at its provider first, and refuses those that the read's result makes unsafe. */
+/**
+ * Says which operators' decisions need a payment read first, and refuses those that its result makes unsafe. A payment read fetches a
+ * payment's captured amount, refunds and disputes from its provider. A transfer is a payout outside the provider, such as by bank.
+ */
 record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
 
-    // A transfer that is recorded under a wrong provider_payment_id would not stop a refund of the correctly
-    // registered payment, and no report of the provider would reach it.
-    private static final Refused WRONG_ID = new Refused(
+    // Refuses a payment whose provider_payment_id looks wrong. A transfer recorded there would not stop a second payout
+    // once the caller registers the payment under the right id.
+    private static final Refused WRONG_PAYMENT_ID = new Refused(
             Obstacle.PAYMENT_UNREAD,
             "the provider shows nothing as captured under this payment's provider_payment_id: dismiss a transfer that was recorded"
                     + " here, and have the caller correct the id (POST /v1/payments/{id}/correction); if a refund was sent, the caller must"
                     + " register the right payment anew");
 
-    /** The read that this resolution needs first; null if none. A resolution that sends needs none, because the send has its own read. */
+    /**
+     * What to ask the provider before this decision; null if nothing. A decision to send needs nothing: the send reads the payment itself.
+     */
     @Nullable
     PaymentQuery query(Resolution resolution, boolean isApproval) {
         long amountMinor =
@@ -40,22 +45,23 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
 
     private boolean needsRead(Resolution resolution, boolean isApproval) {
         if (resolution == Resolution.RECORD_TRANSFER) {
-            // Only the approval reads: a proposed transfer must count at once, or a send could begin during the read.
-            // The read checks the payment's id, which is not needed once the provider has confirmed a refund of it.
+            // Read only at the approval: a proposed transfer must lower the balance at once, or a refund could be sent
+            // during the read. The read verifies the payment's id, which a refund confirmed by the provider has done
+            // already.
             return isApproval
                     && situation.books().outflows().stream()
                             .noneMatch(outflow -> outflow.kind() == Kind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
-        return dependsOnOtherOutflows(resolution)
-                || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasOpenSendWithoutKey());
+        return needsCurrentOutflows(resolution)
+                || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasUnresolvedSendWithoutKey());
     }
 
-    private boolean hasOpenSendWithoutKey() {
+    private boolean hasUnresolvedSendWithoutKey() {
         return situation.job() != null && situation.refund().hasTurn();
     }
 
-    // Whether the refunded total has grown since our last call saw it. A provider without keys reports no late send.
+    // Whether the provider's refunded total has grown since our last call: its only sign of a send executed late.
     private boolean hasTotalChangedSinceLastCall(RefundedTotal total) {
         return situation
                 .sql()
@@ -66,14 +72,13 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                 .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
                 .limit(1)
                 .fetchOptional()
-                // At NewebPay a pending refund may be missing from the total, so any other change of the reply counts
-                // too.
+                // NewebPay's total may omit a pending refund, so while one is pending, any change of the reply counts.
                 .filter(seen -> total.minor() > seen.getRefundedMinor()
                         || (total.pending() && !total.evidence().equals(seen.getPaymentRead())))
                 .isPresent();
     }
 
-    private boolean dependsOnOtherOutflows(Resolution resolution) {
+    private boolean needsCurrentOutflows(Resolution resolution) {
         return (resolution == Resolution.ALREADY_PAID
                         || (resolution == Resolution.PAID_ANOTHER_WAY && !situation.isTransferConfirmed()))
                 && !situation.history().isAccountGone();
@@ -82,15 +87,17 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
     /** The provider's answer to {@link #query}, and the database's time before the call. The refunds that it lists are stored already. */
     record CompletedRead(PaymentRead answer, Instant askedAt) {}
 
-    /** Why the read's result, or money under way, forbids the resolution; else null. {@code read} is null if none was needed. */
+    /**
+     * Why the read's result, or a refund that may be under way, forbids the decision; else null. {@code read} is null if none was needed.
+     */
     @Nullable
     Refused refusal(Resolution resolution, @Nullable CompletedRead read) {
         Refused refused = read == null ? null : refusal(resolution, read.answer());
-        if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !dependsOnOtherOutflows(resolution)) {
+        if (refused != null || resolution != Resolution.PAID_ANOTHER_WAY || !needsCurrentOutflows(resolution)) {
             return refused;
         }
         Instant askedAt = read == null ? situation.history().now() : read.askedAt();
-        // We hold the payment's lock, so no look-up can attach such a refund between reading the books and this query.
+        // Such a refund may be this payment's. We hold the payment's lock, so none can be attached to it unnoticed.
         if (RefundsWithoutPayment.ofAnyAmount(situation.sql(), situation.refundRow())
                 .mustBeAwaited(contract, askedAt)) {
             return new Refused(
@@ -121,17 +128,17 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
     }
 
     private @Nullable Refused refusal(Resolution resolution, PaymentRead read) {
-        // These two resolutions move no money, so they stay possible even if the provider does not answer.
+        // These two decisions move no money, so they stay possible even if the provider does not answer.
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED || resolution == Resolution.ALREADY_PAID) {
             return read instanceof PaymentRead.Described shown && shown.total() != null
                     ? refusal(resolution, shown.total())
                     : null;
         }
         if (read instanceof PaymentRead.Described shown && shown.captured().minor() == 0) {
-            return WRONG_ID;
+            return WRONG_PAYMENT_ID;
         }
-        // The transfer has counted since its proposal. Refusing the approval keeps its case open until the id is
-        // verified.
+        // Refusing is safe, because the transfer has lowered the balance since it was proposed. It stays on the
+        // operators' list until the payment's id is verified.
         if (resolution == Resolution.RECORD_TRANSFER) {
             return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)
                     ? new Refused(
@@ -142,7 +149,7 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                                     + " have the caller correct the id, and record the transfer again")
                     : null;
         }
-        String anyway = "; if you have checked it there and paid anyway, "
+        String adviceIfPaidAnyway = "; if you have checked it there and paid anyway, "
                 + (situation.ownOutflows(Kind.TRANSFER).isEmpty()
                         ? "use record_transfer on the payment"
                         : "use confirm_outflow on the transfer, and propose this again");
@@ -151,20 +158,20 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider did not say what has left this payment (" + notSent.why() + "): try again"
-                                + anyway);
+                                + adviceIfPaidAnyway);
             case PaymentRead.Described shown
             when !shown.captured().currency().equals(situation.payment().getCurrency()) ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider took this payment in " + shown.captured().currency()
                                 + ", so its refunds cannot be compared: end its open refunds, and have the caller correct the currency"
-                                + anyway);
+                                + adviceIfPaidAnyway);
             case PaymentRead.Described shown
             when shown.captured().minor() < situation.payment().getCapturedMinor() ->
                 new Refused(
                         Obstacle.PAYMENT_UNREAD,
                         "the provider shows only " + shown.captured()
-                                + " as captured under this payment's id: have the caller correct the amount" + anyway);
+                                + " as captured under this payment's id: have the caller correct the amount" + adviceIfPaidAnyway);
             case PaymentRead.Described shown when shown.disputeOpen() -> ResolutionRules.DISPUTED;
             case PaymentRead.Described shown ->
                 shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
@@ -172,7 +179,7 @@ record PaymentReadRules(DecisionFacts situation, ProviderContract contract) {
                         : new Refused(
                                 Obstacle.PAYMENT_UNREAD,
                                 "the provider has refunded more of this payment than its list explains: try again"
-                                        + anyway);
+                                        + adviceIfPaidAnyway);
         };
     }
 }

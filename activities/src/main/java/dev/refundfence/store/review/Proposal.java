@@ -4,7 +4,7 @@ import dev.refundfence.core.Money;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resolution that an operator proposes.
+ * An operator's decision about a refund or payment, as submitted. It is applied at once, or after a second operator's approval.
  *
  * @param seenVersion the {@link ReviewState#version} that the operator saw
  * @param proposedBy the operator's name, at most 128 characters
@@ -24,44 +24,44 @@ public record Proposal(
             throw new IllegalArgumentException(
                     "resolution: " + word + " is about a " + (resolution.isAboutPayment() ? "payment" : "refund"));
         }
-        boolean books = resolution == Resolution.CONFIRM_SUCCEEDED;
+        boolean confirmsSuccess = resolution == Resolution.CONFIRM_SUCCEEDED;
         boolean namesOutflow = resolution == Resolution.ALREADY_PAID
                 || resolution == Resolution.CONFIRM_OUTFLOW
                 || resolution == Resolution.DISMISS_OUTFLOW;
-        require(word, "provider_refund_id", books, details.providerRefundId());
-        require(word, "outflow", namesOutflow, details.outflow());
-        require(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());
-        require(word, "dispute_id", resolution == Resolution.CLOSE_DISPUTE, details.disputeId());
-        if (!books && resolution != Resolution.CLOSE_DISPUTE) {
-            require(word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
+        requirePresentOnlyIf(word, "provider_refund_id", confirmsSuccess, details.providerRefundId());
+        requirePresentOnlyIf(word, "outflow", namesOutflow, details.outflow());
+        requirePresentOnlyIf(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());
+        requirePresentOnlyIf(word, "dispute_id", resolution == Resolution.CLOSE_DISPUTE, details.disputeId());
+        if (!confirmsSuccess && resolution != Resolution.CLOSE_DISPUTE) {
+            requirePresentOnlyIf(word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
         }
-        if (!books) {
-            require(word, "moved_currency", false, details.movedCurrency());
+        if (!confirmsSuccess) {
+            requirePresentOnlyIf(word, "moved_currency", false, details.movedCurrency());
         }
     }
 
-    private static void require(String resolution, String field, boolean needed, @Nullable Object value) {
+    private static void requirePresentOnlyIf(String resolution, String field, boolean needed, @Nullable Object value) {
         if (needed != (value != null)) {
             throw new IllegalArgumentException(resolution + (needed ? " needs " : " does not take ") + field);
         }
     }
 
     /**
-     * The justification; both parts have at most 1000 characters, the size of their columns. The review API allows 500.
+     * Why the operator decides so. Both parts have at most 1000 characters, the size of their columns. The review API allows 500.
      *
-     * @param evidence where the proof is to be found
+     * @param evidence what the operator has checked, or where to find it
      * @param reason free text
      */
     public record Justification(String evidence, String reason) {}
 
     /**
-     * What a resolution names. Each part is null unless the resolution takes it.
+     * The arguments of the decision. Each is null unless the chosen {@link Resolution} takes it.
      *
-     * @param providerRefundId the provider's refund that is booked
+     * @param providerRefundId the id of the provider's refund that paid ours
      * @param movedMinor how much moved, from 1 to {@link Money#MAX_MINOR} minor units; null if as requested
      * @param movedCurrency ISO 4217 code; null if as requested
-     * @param outflow the id of an outflow of the payment
-     * @param caseId the id of a case of the payment
+     * @param outflow the id of one of the payment's refunds, chargebacks or transfers in {@code outflows}
+     * @param caseId the id of one of the payment's questions for operators in {@code cases}
      * @param disputeId the provider's id of an open dispute of the payment
      */
     public record Details(

@@ -19,22 +19,22 @@ import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** A stored proposal: a row of {@code review_resolutions}. It changes only under its payment's lock. */
+/** An operator's decision, waiting or applied: a row of {@code review_resolutions}. It changes only under its payment's lock. */
 record ProposedResolution(ReviewResolutionsRecord row) {
 
-    static ProposedResolution add(DecisionFacts situation, Proposal proposal, String requestHash, MoneyEffect effect) {
-        ReviewResolutionsRecord row = situation.sql().newRecord(REVIEW_RESOLUTIONS);
-        RefundHistory job = situation.job();
+    static ProposedResolution add(DecisionFacts facts, Proposal proposal, String requestHash, MoneyEffect effect) {
+        ReviewResolutionsRecord row = facts.sql().newRecord(REVIEW_RESOLUTIONS);
+        RefundHistory job = facts.job();
         Details details = proposal.details();
-        row.setCaller(situation.payment().getCaller());
-        row.setPaymentId(situation.payment().getPaymentId());
+        row.setCaller(facts.payment().getCaller());
+        row.setPaymentId(facts.payment().getPaymentId());
         row.setJobId(job == null ? null : job.row().getId());
         row.setAttempt(job == null ? null : job.row().getAttempt());
         row.setRequestHash(requestHash);
         row.setVersion(proposal.seenVersion());
         row.setStatus(Resolutions.WAITING);
         row.setResolution(proposal.resolution().word());
-        Money amount = Objects.requireNonNull(situation.amount(details));
+        Money amount = Objects.requireNonNull(facts.amount(details));
         row.setEffect(effect.text(amount));
         row.setEffectKind(effect.word());
         row.setEffectMinor(amount.minor());
@@ -48,7 +48,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setEvidence(proposal.justification().evidence());
         row.setReason(proposal.justification().reason());
         row.setProposedBy(proposal.proposedBy());
-        row.setProposedAt(DatabaseClock.read(situation.sql()));
+        row.setProposedAt(DatabaseClock.read(facts.sql()));
         row.insert();
         return new ProposedResolution(row);
     }
@@ -75,8 +75,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** The operator who proposed it; null if a caller asked for the refund. */
     @Nullable
-    String author(DecisionFacts situation) {
-        return resolution() == Resolution.SEND ? situation.refundRow().getRequestedBy() : row.getProposedBy();
+    String author(DecisionFacts facts) {
+        return resolution() == Resolution.SEND ? facts.refundRow().getRequestedBy() : row.getProposedBy();
     }
 
     void close(String status) {
@@ -86,13 +86,13 @@ record ProposedResolution(ReviewResolutionsRecord row) {
 
     /** Why this approver may not approve the proposal; null if they may. {@code author} is null if a caller requested the refund. */
     ResolutionAnswer.@Nullable Refused refusalOfApprover(
-            @Nullable String author, String approver, OperatorPermissions staff) {
+            @Nullable String author, String approver, OperatorPermissions permissions) {
         if (approver.equalsIgnoreCase(author)) {
             return new ResolutionAnswer.Refused(
                     ResolutionAnswer.Obstacle.OWN_RESOLUTION,
                     "another person must approve what you proposed or asked for");
         }
-        return author != null && isOpen() && !staff.hasRole(author, OperatorPermissions.Role.REVIEWER)
+        return author != null && isOpen() && !permissions.hasRole(author, OperatorPermissions.Role.REVIEWER)
                 ? new ResolutionAnswer.Refused(
                         ResolutionAnswer.Obstacle.AUTHOR_REMOVED,
                         author + " is no longer a reviewer; if this is right, a reviewer must propose it anew")
@@ -110,14 +110,14 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     /** Writes to the audit log what the operator has done with this proposal. */
-    void writeAuditLog(DecisionFacts situation, OperatorActions.Kind kind, String operator, String reason) {
-        RefundHistory job = situation.job();
-        Money amount = situation.amount(details());
+    void writeAuditLog(DecisionFacts facts, OperatorActions.Kind kind, String operator, String reason) {
+        RefundHistory job = facts.job();
+        Money amount = facts.amount(details());
         ActionTarget about = job == null
                 ? new ActionTarget(row.getCaller(), null, row.getPaymentId(), amount)
                 : ActionTarget.refund(Jobs.key(job.row()), amount);
         OperatorActions.record(
-                situation.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));
+                facts.sql(), new Action(operator, kind, about, row.getResolution(), reason, row.getEvidence()));
     }
 
     /** {@code approver} is null if no approval was needed. */

@@ -2,34 +2,41 @@ package dev.refundfence.store.review;
 
 import dev.refundfence.core.Worded;
 
-/** What operators may decide about a refund or a payment, the safest first. Stored in {@code review_resolutions.resolution}. */
+/**
+ * What operators may decide about a refund or a payment, the safest first. Stored in {@code review_resolutions.resolution}. An outflow is
+ * any money that went from the payment back to the customer: a refund, a chargeback or a bank transfer.
+ */
 public enum Resolution implements Worded {
-    /** Look the refund up again. */
+    /** Ask the provider again what became of the refund. */
     LOOK_UP_AGAIN,
-    /** Send a refund that needs an approval. No operator chooses this: the refund request itself is the proposal. */
+    /**
+     * Send a refund that waits for approval. No operator chooses this: it is stored with the refund request, for an approver to confirm.
+     */
     SEND,
-    /** Send the refund again: under the same provider key, or under a new one if the old key would only get the old refusal. */
+    /**
+     * Send the refund again: under the same idempotency key, or under a new one if the provider would only repeat its refusal to the old.
+     */
     SEND_AGAIN,
     /** Another outflow of the payment has already paid the customer this money. The refund ends, and nothing more is paid. */
     ALREADY_PAID,
-    /** The outflows that seemed to duplicate this refund were for other debts. If only they stopped the refund, it is sent. */
+    /** The outflows that looked like duplicates of this refund paid for something else. If nothing else stopped the refund, it is sent. */
     BOTH_OWED,
     /** The provider has paid the refund: record it as succeeded, with the amount that really moved. */
     CONFIRM_SUCCEEDED,
     /** No money moved and none will: the caller is told that the refund is unpaid, and its amount is refundable again. */
     CONFIRM_NOTHING_MOVED,
-    /** The customer gets the money by a transfer, which counts from this proposal on. The refund is never sent. */
+    /** The customer is paid by bank transfer, and the refund is never sent. The transfer lowers the balance even before it is approved. */
     PAID_ANOTHER_WAY,
     /** The customer has the money of this outflow. */
     CONFIRM_OUTFLOW,
     /** This outflow never happened, came back, or is counted twice. */
     DISMISS_OUTFLOW,
-    /** The discrepancy that a case shows is real and needs no action, so the case leaves the list. */
+    /** The discrepancy that operators were asked about, such as a double payment, is real and needs no action. It leaves their list. */
     ACCEPT_DIFFERENCE,
     /** This dispute has ended, although the provider's last event never came. With an amount it was lost, and otherwise won. */
     CLOSE_DISPUTE,
 
-    /** Record a transfer that was already made, without the checks of {@link #PAID_ANOTHER_WAY}. It counts from this proposal on. */
+    /** Record a bank transfer already made, without the checks of {@link #PAID_ANOTHER_WAY}. It lowers the balance even before approval. */
     RECORD_TRANSFER;
 
     /** The {@link #word} of {@link #SEND}. */

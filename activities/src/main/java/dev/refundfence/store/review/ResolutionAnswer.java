@@ -3,16 +3,16 @@ package dev.refundfence.store.review;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The result of proposing, approving or rejecting a resolution. {@code id} is the resolution's. */
+/** The result of proposing, approving or rejecting an operator's decision. {@code id} is its row in {@code review_resolutions}. */
 public sealed interface ResolutionAnswer extends DecisionStep {
 
-    /** The resolution is applied. {@code before}: by an earlier request, which this one repeats. */
+    /** The decision has taken effect. {@code alreadyApplied}: whether an earlier request applied it, which this one only repeats. */
     record Applied(long id, boolean alreadyApplied) implements ResolutionAnswer {}
 
     /** Valid, and waiting for a second operator. */
     record AwaitingApproval(long id) implements ResolutionAnswer {}
 
-    /** It will never be applied. */
+    /** An operator has turned the proposed decision down, so it will never be applied. */
     record Rejected(long id) implements ResolutionAnswer {}
 
     /** Nothing was decided. {@code detail} says why and what to do, for people. {@code retryAfter} is null unless waiting helps. */
@@ -32,35 +32,39 @@ public sealed interface ResolutionAnswer extends DecisionStep {
         OWN_RESOLUTION,
         /** The proposal's author is no longer a reviewer. This voids the proposals of a stolen account once that is disabled. */
         AUTHOR_REMOVED,
-        /** The facts have changed since the operator saw them, or evidence has not been evaluated yet. */
+        /** The facts have changed since the operator saw them, or a new report of the provider has not been evaluated yet. */
         REVIEW_CHANGED,
-        /** The resolution does not apply to the refund, outflow or case as it is. */
+        /** The decision does not fit the present state of the refund or payment, or of the item that it names. */
         NOT_APPLICABLE,
         NOT_IN_BULK,
-        /** The resolution assumes that the refund is unpaid, but an outflow says that the provider has paid it. */
+        /** The decision assumes that the refund is unpaid, but our records have a provider's refund or a bank transfer that pays it. */
         OUTFLOW_COUNTS,
-        /** Other money may have paid the same debt. */
+        /** Another refund, a chargeback or a transfer may already have paid the customer for the same thing. */
         MAY_BE_PAID,
         PAYMENT_DISPUTED,
-        /** The payment must be read at its provider before a transfer, and the read failed or contradicts the registration. */
+        /**
+         * A bank transfer requires fetching the payment from its provider first. That failed, or contradicts what the caller registered.
+         */
         PAYMENT_UNREAD,
         /** A failover may have lost webhooks about the payment, and the provider cannot be asked instead. */
         WEBHOOK_GAP,
         /** The refund's caller has cancelled it. */
         CANCEL_REQUESTED,
-        /** A send may still be carried out, or a refund must be looked up before it is rejected. */
+        /**
+         * Our last request to pay the refund may still be executed, or the provider must be asked about the refund before it is rejected.
+         */
         TOO_EARLY,
-        /** The provider has not been asked since a send could have been carried out. */
+        /** The provider must be asked about the refund first, because our request to pay it may have been executed since we last asked. */
         LOOK_UP_FIRST,
         /** The approved refund would take its caller over the daily limit. */
         DAILY_LIMIT_EXCEEDED,
-        /** The provider may have forgotten the key: a send now could be a second refund. */
+        /** The provider may have forgotten our idempotency key, so sending the refund again could pay it twice. */
         KEY_TOO_OLD,
-        /** The provider's refund of that id belongs to another refund or payment. */
+        /** The provider's refund id that the operator gave belongs to another refund or payment. */
         PROVIDER_REFUND_ID_TAKEN,
-        /** The provider says that another amount moved. */
+        /** The amount that the operator gave as paid differs from the one that the provider reports. */
         MOVED_MINOR_INVALID,
-        /** The refund's provider is not configured here, so its contract cannot be checked. */
+        /** The refund's provider is not configured on this instance, so we cannot tell which decisions are safe with that provider. */
         PROVIDER_UNKNOWN
     }
 }

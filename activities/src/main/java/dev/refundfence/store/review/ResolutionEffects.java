@@ -38,13 +38,14 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a resolution that {@link ResolutionRules} has allowed in the same transaction.
+ * Writes the changes of an operator's decision that {@link ResolutionRules} has allowed in the same transaction. An outflow is our record
+ * of money that went back to the customer: a refund, a chargeback or a bank transfer.
  *
  * @param locked the refund that the resolution is about; null for a decision about the payment
  */
 record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, ProposedResolution proposed) {
 
-    /** Counts a proposed transfer against the balance before its approval, because the operator may pay as soon as it is proposed. */
+    /** Lowers the refundable balance by a proposed transfer before its approval, because the operator may pay as soon as it is proposed. */
     void countTransfer() {
         Resolution resolution = proposed.resolution();
         if (resolution.recordsTransfer()) {
@@ -61,9 +62,9 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         proposed.markApplied(approver, DatabaseClock.read(sql()));
         ReviewResolutionsRecord row = proposed.row();
         switch (proposed.resolution()) {
-            case CONFIRM_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
-            case DISMISS_OUTFLOW -> overrule(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
-            case RECORD_TRANSFER -> overrule(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+            case CONFIRM_OUTFLOW -> setStateByOperators(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.CONFIRMED);
+            case DISMISS_OUTFLOW -> setStateByOperators(LockedOutflow.lock(sql(), row.getOutflowId()), Outflow.State.REVERSED);
+            case RECORD_TRANSFER -> setStateByOperators(lockOrAddTransfer(), Outflow.State.CONFIRMED);
             case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
             case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
             default ->
@@ -76,38 +77,39 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
 
     private void acceptCase(long caseId) {
         sql().update(CASES).set(CASES.ACCEPTED, true).where(CASES.ID.eq(caseId)).execute();
-        DecisionFacts situation = rules.situation();
-        CasesRecord accepted = Objects.requireNonNull(situation.storedCase(caseId));
+        DecisionFacts facts = rules.situation();
+        CasesRecord accepted = Objects.requireNonNull(facts.storedCase(caseId));
         if (CaseReason.PAYMENT_UNREAD.word().equals(accepted.getReason())) {
             PaymentReads.endRequest(payment());
         }
-        if (situation.isUnderpaid(accepted)) {
-            // Operators accept the shortfall because other outflows cover it, so poll those in case one comes back.
+        if (facts.isUnderpaid(accepted)) {
+            // The refund paid too little, and other outflows cover the rest. Keep looking those up, in case one
+            // bounces.
             Cases.pollOutflows(payment(), any -> true);
         }
     }
 
-    /** A loss is stored under the provider's dispute id, so that the provider's late report of it does not count a second time. */
+    /** A loss is stored under the provider's dispute id, so that the provider's late report of it does not lower the balance again. */
     private void closeDispute(String disputeId, @Nullable Long lostMinor) {
         LockedPayment payment = payment();
         if (lostMinor != null) {
-            LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), origin(), Outflow.Kind.DISPUTE, disputeId);
+            LockedOutflow loss = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.DISPUTE, disputeId);
             loss.setPayment(payment.row);
             loss.setAmount(new Money(lostMinor, payment.row.getCurrency()));
             loss.setStatus(loss.outflow().status().withoutPendingProof());
-            overrule(loss, Outflow.State.CONFIRMED);
+            setStateByOperators(loss, Outflow.State.CONFIRMED);
         }
         Disputes.close(payment, disputeId);
         Outflows.questionCallerReportedLosses(payment);
         Holds.update(payment);
     }
 
-    private void overrule(LockedOutflow outflow, Outflow.State state) {
+    private void setStateByOperators(LockedOutflow outflow, Outflow.State state) {
         outflow.setStatus(outflow.outflow().status().afterOperatorDecision(state));
         EvidenceApplier.saveOutflow(
                 sql(), locked, outflow, proposed.resolution().word());
-        // A provider without keys has no webhook for a dashboard refund that duplicates the transfer, so read the
-        // payment.
+        // A dashboard refund may duplicate this transfer. A provider without idempotency keys sends no webhook for
+        // that, so schedule fetching the payment from it.
         if (outflow.outflow().kind() == Outflow.Kind.TRANSFER
                 && state == Outflow.State.CONFIRMED
                 && rules.contract().looksUpByDifference()) {
@@ -124,7 +126,7 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
             case CONFIRM_NOTHING_MOVED -> {
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
-                    overrule(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
+                    setStateByOperators(LockedOutflow.lock(sql(), pending.id()), Outflow.State.REVERSED);
                 }
                 // The caller asked to cancel, so it is told "cancelled". After "failed" it might request the money
                 // again.
@@ -135,26 +137,27 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 }
             }
             case PAID_ANOTHER_WAY -> {
-                overrule(lockOrAddTransfer(), Outflow.State.CONFIRMED);
+                setStateByOperators(lockOrAddTransfer(), Outflow.State.CONFIRMED);
                 endUnpaid(refund, cause);
             }
             case ALREADY_PAID -> {
                 LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
                 other.setStatus(other.outflow().status().afterOperatorBooking(other.now()));
                 other.save();
-                storeSuspectAnswer(proposed.row().getOutflowId(), refundOfSameDebt(other.outflow()), true);
+                storeDuplicateVerdict(proposed.row().getOutflowId(), duplicateRefundId(other.outflow()), true);
                 endUnpaid(refund, TransitionCause.PAID_ANOTHER_WAY);
             }
             default -> {
                 if (cause == TransitionCause.BOTH_OWED) {
-                    answerBothOwed();
+                    recordNoneIsDuplicate();
                     if (!rules.resumesSend()) {
 
                         return;
                     }
                 }
-                // send_again lifts the suspicion of a lost send only if that was the review's reason and the provider
-                // was asked often enough since. The review may date from an earlier failover than the latest.
+                // Stop assuming that a failover lost a send only if the operators reviewed exactly that, and further
+                // look-ups can tell no more. Look-ups are checked too, because another failover may have followed the
+                // review's start.
                 if (cause == TransitionCause.SEND_AGAIN
                         && ReviewReason.LOST_COMMITS.word().equals(row.getReviewReason())
                         && RefundPolicy.hasExhaustedLookUps(refund.facts(), rules.contract())) {
@@ -174,15 +177,15 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         RefundJobsRecord row = refund.row;
         String id = Objects.requireNonNull(proposed.details().providerRefundId());
         Money moved = proposed.details().moved(Jobs.amount(row));
-        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), origin(), Outflow.Kind.REFUND, id);
+        LockedOutflow outflow = LockedOutflow.lockOrAdd(sql(), operatorOrigin(), Outflow.Kind.REFUND, id);
         outflow.bookAs(row, refund.state() == RefundState.SUCCEEDED ? row.getClosedAt() : refund.now());
-        // A proof may have arrived meanwhile. Its amount then stays, and any difference becomes a case.
+        // If the provider has confirmed an amount meanwhile, keep it. Operators are then asked about any difference.
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
         }
         OutflowStatus booked = outflow.outflow().status().afterOperatorBooking(outflow.now());
-        // Where no look-up is possible (Adyen), the operators' word ends "pending". Otherwise a refund whose success
-        // webhook was lost would stay pending for ever.
+        // Where refunds cannot be looked up (Adyen), this decision replaces the provider's status "pending". Otherwise
+        // a refund whose success webhook was lost would stay pending for ever.
         outflow.setStatusAfterHint(rules.contract().lookup().ways().isEmpty() ? booked.withoutPendingProof() : booked);
         outflow.save();
         row.setProviderRefundId(id);
@@ -204,10 +207,10 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
     }
 
     /**
-     * For {@code already_paid}: the id of the other refund that this outflow pays, which is then recorded as the same debt; else null. It
-     * is also null if that refund may have been paid twice, because operators may be setting the surplus off against a different debt.
+     * For {@code already_paid}: the id of the other refund that this outflow pays, to be recorded as a request for the same thing; else
+     * null. Also null if that refund may have been paid twice, because operators may be using the surplus to cover a separate request.
      */
-    private @Nullable Long refundOfSameDebt(Outflow outflow) {
+    private @Nullable Long duplicateRefundId(Outflow outflow) {
         PaymentBooks books = rules.situation().books();
         Long pays = outflow.paysRefundId();
         boolean mayBeSurplus = books.cases().stream()
@@ -220,16 +223,16 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 : pays;
     }
 
-    private void answerBothOwed() {
+    private void recordNoneIsDuplicate() {
         PaymentBooks books = rules.situation().books();
         PaymentBooks.Refund refund = rules.situation().refund();
         books.suspects(refund)
                 .outflowsBlockingTransfer()
-                .forEach(outflow -> storeSuspectAnswer(outflow.id(), null, false));
-        books.suspects(refund).possibleDuplicates().forEach(later -> storeSuspectAnswer(null, later.id(), false));
+                .forEach(outflow -> storeDuplicateVerdict(outflow.id(), null, false));
+        books.suspects(refund).possibleDuplicates().forEach(later -> storeDuplicateVerdict(null, later.id(), false));
     }
 
-    private void storeSuspectAnswer(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
+    private void storeDuplicateVerdict(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
         ReviewResolutionsRecord row = proposed.row();
         sql().insertInto(SUSPECT_ANSWERS)
                 .set(SUSPECT_ANSWERS.CALLER, row.getCaller())
@@ -243,20 +246,20 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
         payment().markForRecount();
     }
 
-    /** The transfer that already counts for the refund, or else a new one for this proposal. */
+    /** The transfer that is already recorded for the refund and not dismissed, or else a new one for this decision. */
     private LockedOutflow lockOrAddTransfer() {
-        DecisionFacts situation = rules.situation();
-        RefundHistory job = situation.job();
-        List<Outflow> made = job == null ? List.of() : situation.ownOutflows(Outflow.Kind.TRANSFER);
+        DecisionFacts facts = rules.situation();
+        RefundHistory job = facts.job();
+        List<Outflow> made = job == null ? List.of() : facts.ownOutflows(Outflow.Kind.TRANSFER);
         if (!made.isEmpty()) {
             return LockedOutflow.lock(sql(), made.getFirst().id());
         }
         LockedOutflow transfer = LockedOutflow.lockOrAdd(
                 sql(),
-                origin(),
+                operatorOrigin(),
                 Outflow.Kind.TRANSFER,
                 Outflow.transferReference(proposed.row().getId()));
-        transfer.setPayment(situation.payment());
+        transfer.setPayment(facts.payment());
         if (job != null) {
             transfer.linkToRefund(job.row());
         }
@@ -264,12 +267,12 @@ record ResolutionEffects(ResolutionRules rules, @Nullable LockedRefund locked, P
                 job == null
                         ? new Money(
                                 proposed.row().getMovedMinor(),
-                                situation.payment().getCurrency())
+                                facts.payment().getCurrency())
                         : Jobs.amount(job.row()));
         return transfer;
     }
 
-    private Origin origin() {
+    private Origin operatorOrigin() {
         return payment().origin(Outflow.Source.OPERATOR, Origin.Grade.HINT, true);
     }
 

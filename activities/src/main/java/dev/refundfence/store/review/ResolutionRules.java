@@ -26,12 +26,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which resolutions apply to a refund or a payment, what stops them, and which need two operators. Both the list of choices and the
- * check of a decision use these rules.
+ * Says which resolutions (operators' decisions) apply to a refund or a payment, what stops them, and which need two operators. Both the
+ * list of choices and the check of a decision use these rules. An outflow is money that went back to the customer: a refund, a chargeback
+ * or a bank transfer. A case is a question for operators about a payment's money.
  */
 record ResolutionRules(DecisionFacts situation, ProviderContract contract, OperatorPermissions staff) {
 
-    private static final Refused AWAITS_READ = new Refused(
+    private static final Refused AWAITS_PROVIDER_CHECK = new Refused(
             Obstacle.MAY_BE_PAID,
             "a report contradicts our records: try again when the payment has been read, or decide its case");
 
@@ -81,24 +82,24 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
         return switch (resolution) {
             case SEND -> false;
             case LOOK_UP_AGAIN, SEND_AGAIN -> isInReview();
-            case CONFIRM_NOTHING_MOVED -> isInReview() || difference() == CaseReason.NOT_PAID_AFTER_ALL;
+            case CONFIRM_NOTHING_MOVED -> isInReview() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
             case CONFIRM_SUCCEEDED ->
                 isInReview()
                         || (situation.refund().state().isClosed()
                                 && !situation.ownOutflows(Kind.REFUND).isEmpty()
                                 && (situation.refund().booking() == null
-                                        || difference() == CaseReason.BOOKING_DIFFERS
-                                        || difference() == CaseReason.NOT_PAID_AFTER_ALL));
+                                        || closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
+                                        || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL));
             case PAID_ANOTHER_WAY ->
-                isOwed()
-                        || (difference() == CaseReason.BOOKING_DIFFERS
+                mayStillBeOwed()
+                        || (closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
                                 && !situation.ownOutflows(Kind.TRANSFER).isEmpty());
             case ALREADY_PAID ->
-                isOwed() && !situation.suspects().candidatePayouts().isEmpty();
-            case BOTH_OWED -> isOwed() && hasSuspects();
+                mayStillBeOwed() && !situation.suspects().candidatePayouts().isEmpty();
+            case BOTH_OWED -> mayStillBeOwed() && hasPossibleDuplicates();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 situation.books().outflows().stream().anyMatch(outflow -> wouldChange(resolution, outflow));
-            case ACCEPT_DIFFERENCE -> situation.cases().stream().anyMatch(ResolutionRules::isAcceptable);
+            case ACCEPT_DIFFERENCE -> situation.cases().stream().anyMatch(ResolutionRules::isOpenAcceptableCase);
             case CLOSE_DISPUTE -> situation.payment().getDisputeOpen();
             case RECORD_TRANSFER -> true;
         };
@@ -121,7 +122,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                                 Obstacle.NOT_APPLICABLE,
                                 "outflow must be the id of an outflow of this payment that is not decided that way already");
             case ACCEPT_DIFFERENCE ->
-                isAcceptable(situation.storedCase(details.caseId()))
+                isOpenAcceptableCase(situation.storedCase(details.caseId()))
                         ? null
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
@@ -154,7 +155,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 firstRefusal(
                         this::refusalIfCancelled,
                         () -> refusalIfPaid(situation.books().outflowsOf(situation.refund())),
-                        () -> refusalIfSuspects(
+                        () -> refusalIfPossibleDuplicates(
                                 situation.suspects().outflowsBlockingSend(),
                                 situation.suspects().possibleDuplicates().stream()
                                         .filter(other -> other.byOperator()
@@ -168,7 +169,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                                 ? null
                                 : firstRefusal(
                                         this::refusalIfCancelled,
-                                        this::refusalIfOtherMoney,
+                                        this::refusalIfMayBePaidElsewhere,
                                         this::refusalIfWebhookGap,
                                         () -> sendRules().refusalToEndUnpaid(),
                                         this::refusalIfPossiblyNotOwed));
@@ -188,8 +189,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
     }
 
     /**
-     * A refund that paid too little can be accepted only if other confirmed outflows cover the rest. Money outside our records does not
-     * suffice, because its return would not reopen the case.
+     * Operators may accept that a refund paid too little only if other confirmed outflows cover the rest. A payout that we have no record
+     * of does not suffice: if it bounced, nothing would tell operators that the customer is owed money again.
      */
     private @Nullable Refused obstacleToAccepting(@Nullable CasesRecord named) {
         if (named == null || !situation.isUnderpaid(named)) {
@@ -204,7 +205,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
             return refusalForUnconfirmed(books.awaitedOutflows().getLast());
         }
         if (books.readState() != PaymentBooks.ReadState.NOT_NEEDED) {
-            return AWAITS_READ;
+            return AWAITS_PROVIDER_CHECK;
         }
         long missing = books.shortfall(refund, books.outflows());
         return missing == 0
@@ -256,18 +257,18 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 : null;
     }
 
-    private @Nullable Refused refusalIfOtherMoney() {
+    private @Nullable Refused refusalIfMayBePaidElsewhere() {
         if (situation.disputed()) {
             return DISPUTED;
         }
         if (situation.books().readState() != PaymentBooks.ReadState.NOT_NEEDED) {
-            return AWAITS_READ;
+            return AWAITS_PROVIDER_CHECK;
         }
         List<Outflow> awaited = situation.books().awaitedOutflows().stream()
                 .filter(outflow -> !situation.ownOutflows(Kind.TRANSFER).contains(outflow))
                 .toList();
         return awaited.isEmpty()
-                ? refusalIfSuspects(
+                ? refusalIfPossibleDuplicates(
                         situation.suspects().outflowsBlockingTransfer(),
                         situation.suspects().possibleDuplicates())
                 : refusalForUnconfirmed(awaited.getLast());
@@ -277,8 +278,8 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
         if (!isInReview()) {
             return null;
         }
-        // Check the provider's last refusal too: after a lost reply, a failover or an outage the review has another
-        // reason.
+        // Check the provider's last refusal too, because a lost reply, a failover or an outage since then gives the
+        // review a reason that hides it.
         return Stream.concat(
                         Stream.ofNullable(situation.refundRow().getReviewReason()),
                         Stream.ofNullable(situation.history().lastRefusalReason())
@@ -293,14 +294,14 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 .orElse(null);
     }
 
-    /** Refuses to turn "paid another way" into "unpaid" while a later refund may cover the debt: the caller would request it again. */
+    /** Refuses to turn "paid another way" into "unpaid" while another refund may pay the same thing: the caller would request it again. */
     private @Nullable Refused refusalIfReplacedByLaterRefund() {
         return situation.refund().paidAnotherWay()
-                ? refusalIfSuspects(List.of(), situation.suspects().possibleDuplicates())
+                ? refusalIfPossibleDuplicates(List.of(), situation.suspects().possibleDuplicates())
                 : null;
     }
 
-    /** Refuses {@code already_paid} if the named outflow may have come back, or, if none is named yet, if all candidates may have. */
+    /** Refuses {@code already_paid} if the named outflow may have bounced or, before one is named, if all that could be named may have. */
     private @Nullable Refused refusalIfMayHaveComeBack(@Nullable Outflow named) {
         List<Outflow> suspects = named == null ? situation.suspects().candidatePayouts() : List.of(named);
         return suspects.stream().allMatch(Outflow::mayHaveComeBack)
@@ -317,7 +318,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 reported.describe() + " was reported for this payment; wait until it is confirmed or refuted");
     }
 
-    private static @Nullable Refused refusalIfSuspects(List<Outflow> outflows, List<PaymentBooks.Refund> later) {
+    private static @Nullable Refused refusalIfPossibleDuplicates(List<Outflow> outflows, List<PaymentBooks.Refund> later) {
         return Stream.concat(
                         outflows.stream().map(Outflow::describe),
                         later.stream().map(refund -> "the refund " + refund.operationKey()))
@@ -330,7 +331,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 .orElse(null);
     }
 
-    /** Whether a second operator must approve. One suffices only to confirm what the evidence shows, within the four-eyes threshold. */
+    /** Whether a second operator must approve. One suffices only to confirm what the provider has reported, and only for a small amount. */
     boolean needsSecondOperator(Resolution resolution, Details details) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> false;
@@ -338,7 +339,7 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 !isInReview()
                         || !staff.mayDecideAlone(situation.requestedAmount())
                         || refusalIfPossiblyNotOwed() != null
-                        || isPayingWithoutId()
+                        || mayHavePaidWithoutId()
                         || stuckPendingOutflow() != null
                         || bookingRules().newestUnclearLookUp() != null
                         || sendRules().isProviderSilent();
@@ -348,21 +349,21 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
     }
 
     /**
-     * The refund's only outflow, if the provider has left it pending for too long and cannot be asked; else null. For example, Adyen refuses
-     * 30.00 by a webhook that is lost. Two operators then end the refund and dismiss that outflow in one decision.
+     * The refund's only outflow, if the provider has left it pending for too long and offers no look-up; else null. For example, Adyen
+     * refuses a refund, and its webhook saying so is lost. Two operators then end the refund and dismiss that outflow in one decision.
      */
     @Nullable
     Outflow stuckPendingOutflow() {
         List<Outflow> own = situation.books().outflowsOf(situation.refund());
-        boolean onlyPeopleCanTell = contract.lookup().ways().isEmpty()
+        boolean isStuckWithoutLookUp = contract.lookup().ways().isEmpty()
                 && ReviewReason.PENDING_TOO_LONG
                         .word()
                         .equals(situation.refundRow().getReviewReason());
-        return onlyPeopleCanTell && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
+        return isStuckWithoutLookUp && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
-    // Whether the provider has reported a pending or different refund without an id, for which no outflow can exist.
-    private boolean isPayingWithoutId() {
+    // Whether the provider has reported our refund as pending or altered, but without the id that an outflow needs.
+    private boolean mayHavePaidWithoutId() {
         return situation.history().observations().stream()
                 .filter(observation -> observation.providerRefundId() == null)
                 .map(Observation::outcome)
@@ -387,14 +388,14 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
         };
     }
 
-    /** Whether the refund is in review because other money may have paid its debt, so that {@code both_owed} sends it. */
+    /** Whether the refund is in review because the customer may have been paid elsewhere. Only then does {@code both_owed} send it. */
     boolean resumesSend() {
         return ReviewReason.REFUNDED_OUTSIDE.word().equals(situation.refundRow().getReviewReason());
     }
 
     private static boolean wouldChange(Resolution resolution, Outflow outflow) {
-        // A read has replaced this unexplained amount by a named refund or dispute, so confirming it would count it
-        // twice.
+        // This outflow was a placeholder for money that the provider has since listed as a specific refund or dispute.
+        // Confirming it would subtract that money from the balance twice.
         if (outflow.kind() == Kind.UNEXPLAINED
                 && !outflow.counts()
                 && !outflow.status().overruled()) {
@@ -404,30 +405,30 @@ record ResolutionRules(DecisionFacts situation, ProviderContract contract, Opera
                 || (resolution == Resolution.CONFIRM_OUTFLOW ? !outflow.isConfirmed() : outflow.counts());
     }
 
-    private static boolean isAcceptable(@Nullable CasesRecord stored) {
+    private static boolean isOpenAcceptableCase(@Nullable CasesRecord stored) {
         return stored != null
                 && !stored.getAccepted()
                 && Worded.parse(CaseReason.class, stored.getReason()).canBeAccepted();
     }
 
     /** Whether the customer may still be owed this refund. One that was refused at acceptance or cancelled was never owed. */
-    private boolean isOwed() {
+    private boolean mayStillBeOwed() {
         return switch (situation.refund().state()) {
             case MANUAL_REVIEW -> true;
             case FAILED, RETURNED ->
                 !situation.refund().refused()
-                        && (!situation.refund().paidAnotherWay() || difference() == CaseReason.NOT_PAID_AFTER_ALL);
+                        && (!situation.refund().paidAnotherWay() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL);
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
     }
 
-    private boolean hasSuspects() {
+    private boolean hasPossibleDuplicates() {
         return !situation.suspects().candidatePayouts().isEmpty()
                 || !situation.suspects().dismissedOutflows().isEmpty()
                 || !situation.suspects().possibleDuplicates().isEmpty();
     }
 
-    private @Nullable CaseReason difference() {
+    private @Nullable CaseReason closedRefundMismatch() {
         return situation.books().closedRefundMismatch(situation.refund());
     }
 

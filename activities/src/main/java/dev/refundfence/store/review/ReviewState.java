@@ -8,18 +8,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator decides on: the facts about a refund or a payment, and the choices that they leave.
+ * What an operator decides on: the facts about a refund or a payment, and the possible decisions. An outflow is money that went back to the
+ * customer: a refund, a chargeback or a bank transfer.
  *
  * @param version a digest of these facts, which a proposal must quote so that it is refused if they have changed
  * @param choices the resolutions that apply, the safest first
  * @param outflows those that pay the refund, or all of the payment; the oldest first
- * @param suspects the other outflows that may have paid the refund's debt; {@code already_paid} names a confirmed one
- * @param laterRefunds the operation keys of other refunds that may be for the same debt
+ * @param suspects other outflows that may have paid the customer for the same thing; {@code already_paid} names a confirmed one
+ * @param laterRefunds the operation keys of other refunds that may ask for the same thing
  * @param otherMoney what else has left the refund's payment; {@link OtherMoney#NONE} if this is about a payment
  * @param openDisputes the payment's disputes that its provider reports as open
- * @param cases those of the refund, or all of the payment
- * @param proposal the id of the proposal that can be approved now; null if there is none
- * @param effect what its approval must repeat; null if there is no such proposal
+ * @param cases the questions for operators about the refund, or all about the payment
+ * @param proposal the id of the decision that a second operator can approve now; null if there is none
+ * @param effect the text that its approver must quote, such as {@code send 15.00 EUR}; null with {@code proposal}
  */
 public record ReviewState(
         String version,
@@ -35,7 +36,7 @@ public record ReviewState(
         @Nullable String effect) {
 
     /**
-     * A resolution that applies.
+     * A decision that fits the present state of the refund or payment.
      *
      * @param needsApproval whether a second operator must approve it; {@code confirm_succeeded} may need one even if this is false,
      *     depending on its details
@@ -43,7 +44,7 @@ public record ReviewState(
      */
     public record Choice(Resolution resolution, boolean needsApproval, ResolutionAnswer.@Nullable Refused obstacle) {}
 
-    /** A case (a question for operators). {@code operationKey} and {@code outflow} may be null; the amount is in the payment's currency. */
+    /** A question for operators about the payment's money, in its currency. {@code operationKey} and {@code outflow} may be null. */
     public record StoredCase(
             long id,
             CaseReason reason,

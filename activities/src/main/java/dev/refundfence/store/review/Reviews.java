@@ -37,7 +37,10 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Lists open reviews, proposals and orphans for the desk and the operator API. Takes no locks, so results may be outdated. Thread-safe. */
+/**
+ * Lists what waits for operators: refunds in manual review, cases (questions about a payment's money), proposals (decisions that await a
+ * second operator) and orphans (provider reports that match nothing of ours). Takes no locks, so results may be outdated. Thread-safe.
+ */
 public final class Reviews {
 
     /** Payloads are shown truncated to this many characters. */
@@ -51,11 +54,11 @@ public final class Reviews {
             PROVIDER_OBSERVATIONS.asterisk().except(PROVIDER_OBSERVATIONS.PAYLOAD),
             DSL.left(PROVIDER_OBSERVATIONS.PAYLOAD, MAX_PAYLOAD_LENGTH).as("payload"));
 
-    /** The reason of a refund that waits for the approval of its send. */
+    /** The {@link OpenReview#reason} of a refund that is not sent until an operator approves it. */
     public static final String HELD_APPROVAL = Waits.waitsForValue(HoldReason.APPROVAL);
 
-    /** The id of the proposal to send a refund that is held for approval. */
-    private static final Field<Long> SEND_PROPOSAL = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
+    /** A subquery for the id of the {@code review_resolutions} row that an operator must approve before the selected refund is sent. */
+    private static final Field<Long> SEND_PROPOSAL_ID = DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.ID))
             .from(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_job"))
             .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID), REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.REQUESTED)));
 
@@ -91,10 +94,12 @@ public final class Reviews {
             long ageSeconds,
             @Nullable Long awaitingApproval) {
 
-        /** The reason of an entry that is listed only for its waiting proposal. */
+        /** The {@link #reason} of a refund or payment that is listed only because a decision about it waits for a second operator. */
         public static final String PROPOSED = "proposed";
 
-        /** The desk's heading for this entry: {@link #PROPOSED} while a decision waits for a second operator, or else the reason. */
+        /**
+         * The heading under which this is listed: {@link #PROPOSED} while a decision waits for a second operator, or else {@link #reason}.
+         */
         public String cause() {
             return awaitingApproval == null || reason.equals(HELD_APPROVAL) ? reason : PROPOSED;
         }
@@ -110,16 +115,16 @@ public final class Reviews {
      * A table of the refunds in review, the open cases and the other waiting proposals, with the columns of {@link OpenReview}. It has the
      * {@link WaitingRefunds#MAX_PER_GROUP} oldest of each reason, plus the refunds with the newest proposals, so that approvers always find those.
      *
-     * @param besides the {@code waits_for} values of further refunds to list, such as {@code returned}
+     * @param otherWaits the {@code waits_for} values of further refunds to list, such as {@code returned}
      * @param provider lists only this provider's cases; null for all
      * @param after the end of the previous page; null for the first page
      */
     public static Table<?> oldestOpenReviews(
-            DSLContext sql, Set<String> besides, @Nullable String provider, @Nullable PageCursor after) {
+            DSLContext sql, Set<String> otherWaits, @Nullable String provider, @Nullable PageCursor after) {
         Select<Record1<Long>> refunds = WaitingRefunds.longestWaitingIds(
                         sql,
                         group -> group.waitsFor().startsWith(WaitingRefunds.REVIEW_PREFIX)
-                                || besides.contains(group.waitsFor()),
+                                || otherWaits.contains(group.waitsFor()),
                         PageCursor.newerThan(after, REFUND_JOBS.WAITING_SINCE, REFUND_JOBS.ID)
                                 .and(VisibleCallers.condition(REFUND_JOBS.CALLER)),
                         WaitingRefunds.MAX_PER_GROUP)
@@ -128,7 +133,7 @@ public final class Reviews {
                         .where(REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW.word())));
         Condition cases = PageCursor.newerThan(after, CASES.OPENED_AT, DSL.coalesce(CASES.JOB_ID, DSL.inline(0L)))
                 .and(equalIfGiven(PAYMENTS.PROVIDER, provider));
-        return openReviewsTable(refunds, besides, "ix_cases_open", cases, newestProposals(REVIEW_RESOLUTIONS.ID));
+        return openReviewsTable(refunds, otherWaits, "ix_cases_open", cases, newestProposals(REVIEW_RESOLUTIONS.ID));
     }
 
     private static Select<Record1<Long>> newestProposals(Field<Long> column) {
@@ -139,11 +144,11 @@ public final class Reviews {
                 .limit(WaitingRefunds.MAX_PER_GROUP);
     }
 
-    /** As {@link #oldestOpenReviews}, for one refund. Its proposal or its cases come first. */
-    public static Table<?> openReviewsOf(RefundJobsRecord refund, Set<String> besides) {
+    /** As {@link #oldestOpenReviews}, for one refund. Rows for its proposal or its cases precede the row for the refund's own wait. */
+    public static Table<?> openReviewsOf(RefundJobsRecord refund, Set<String> otherWaits) {
         return openReviewsTable(
                 WaitingRefunds.selectIds(REFUND_JOBS.ID.eq(refund.getId())),
-                besides,
+                otherWaits,
                 "uk_cases_once",
                 DSL.and(
                         CASES.CALLER.eq(refund.getCaller()),
@@ -156,7 +161,7 @@ public final class Reviews {
 
     private static Table<?> openReviewsTable(
             Select<Record1<Long>> refunds,
-            Set<String> besides,
+            Set<String> otherWaits,
             String casesIndex,
             Condition whichCases,
             Select<Record1<Long>> proposalIds) {
@@ -203,19 +208,19 @@ public final class Reviews {
                         DSL.inline(ReviewReason.INSUFFICIENT_BALANCE.word()))
                 .otherwise(REFUND_JOBS.WAITS_FOR);
         Field<Long> proposal =
-                DSL.when(inReview, waitingProposalId()).when(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL), SEND_PROPOSAL);
+                DSL.when(inReview, waitingProposalId()).when(REFUND_JOBS.WAITS_FOR.eq(HELD_APPROVAL), SEND_PROPOSAL_ID);
         return all.unionAll(selectOpenReview(reason, REFUND_JOBS.AMOUNT_MINOR, REFUND_JOBS.WAITING_SINCE, proposal)
                         .from(WaitingRefunds.joinRefunds(refunds)
                                 .straightJoin(PAYMENTS)
                                 .on(isPayment(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)))
-                        .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(besides)), visible))
+                        .where(inReview.or(REFUND_JOBS.WAITS_FOR.in(otherWaits)), visible))
                 .asTable("reviews");
     }
 
     /**
      * A proposal as its approver sees it; only its {@code status} changes. {@code operationKey} is null if it is about a payment.
-     * {@code effect} is text such as {@code send 15.00 EUR}. The three components after it hold the same as values, and are null for
-     * {@link Resolution#SEND}.
+     * {@code effect} is text such as {@code send 15.00 EUR}. {@code effectKind}, {@code effectMinor} and {@code effectCurrency} are its
+     * parts, and are null for {@link Resolution#SEND}.
      */
     public record ProposalSummary(
             long id,
@@ -268,10 +273,7 @@ public final class Reviews {
                 sql -> Orphans.page(sql, Orphans.idBeforeRecent(sql), limit).items());
     }
 
-    /**
-     * Takes these orphans off the list; the evidence stays. Skips ids that are not open, so it is idempotent. Returns
-     * how many it dismissed.
-     */
+    /** Takes these orphans off the list, but keeps the stored reports. Skips ids that are not open. Returns how many it dismissed. */
     public int dismissOrphans(List<Long> ids, String operator, String reason) {
         return transactions.write(sql -> Orphans.dismiss(sql, ids, operator, reason));
     }

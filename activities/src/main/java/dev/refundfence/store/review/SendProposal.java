@@ -13,14 +13,14 @@ import dev.refundfence.store.review.ResolutionAnswer.Obstacle;
 import dev.refundfence.store.review.ResolutionAnswer.Refused;
 import org.jspecify.annotations.Nullable;
 
-/** Approves and rejects the send of a refund that is held for approval ({@link Resolution#SEND}). */
+/** Approves or rejects a refund that is not sent to its provider until an operator approves it ({@link Resolution#SEND}). */
 final class SendProposal {
 
     private SendProposal() {}
 
     /**
-     * The text that an approval repeats. For example, a refund of 15.00 EUR waits as {@code send 15.00 EUR}. Once support gives 5.00 back in
-     * the dashboard, which may be for the same debt, it waits as {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
+     * The text that the approver must quote, such as {@code send 15.00 EUR}. It also names the payment's other refunds, which may pay for
+     * the same thing: after a dashboard refund of 5.00, it is {@code send 15.00 EUR beside 5.00 EUR given back elsewhere}.
      */
     static String effect(RefundJobsRecord refund, OtherMoney other) {
         String effect = "send " + Jobs.amount(refund);
@@ -36,7 +36,7 @@ final class SendProposal {
         return effect;
     }
 
-    /** Marks the proposal as applied and lifts the refund's hold. The transaction must roll back unless this returns null. */
+    /** Records the approval and lets the refund be sent. Returns null, or else a refusal, after which the transaction must roll back. */
     static @Nullable Refused approve(
             LockedRefund refund, ProposedResolution proposed, OtherMoney shown, String approver, DailyLimits limits) {
         RefundJobsRecord row = refund.row;
@@ -47,7 +47,7 @@ final class SendProposal {
         if (row.getRequestedBy() == null) {
             return null;
         }
-        // Whether an operator's refund opens a case depends on which other refunds the approver was shown.
+        // Recompute the payment's questions for operators: they depend on which other refunds the approver was shown.
         refund.payment.markForRecount();
         return limits.tryCount(refund.sql, Jobs.request(row), refund.now()) == null
                 ? null

@@ -3,7 +3,7 @@ package dev.refundfence.store.review;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.RefundKey;
 
-/** What a decision is about. */
+/** The refund or payment that an operator's decision is about. */
 public sealed interface Subject {
 
     Caller caller();
@@ -17,6 +17,6 @@ public sealed interface Subject {
         }
     }
 
-    /** A payment, with its outflows and cases. */
+    /** A payment as a whole, for decisions such as closing its dispute or recording a bank transfer. */
     record OfPayment(Caller caller, String paymentId) implements Subject {}
 }

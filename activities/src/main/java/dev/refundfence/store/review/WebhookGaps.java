@@ -28,31 +28,32 @@ import org.jspecify.annotations.Nullable;
  * Lists and closes webhook gaps: periods whose webhooks a database failover may have lost (docs/explanation/failover.md).
  *
  * <p>For example, support refunds 30.00 in Adyen's dashboard, and a failover loses that webhook. Adyen will not repeat it, and cannot be
- * asked, so the caller's request for the same 30.00 would be paid too. Adopting a database that may have lost commits therefore opens a gap
- * at every provider. Two operators close it with the resolution {@value #ACCEPT_GAP}, which {@link Resolutions} approves or rejects. A
- * settlement file cannot close it, because one operator uploads those, and one may be missing. Every method is idempotent. Thread-safe.
+ * asked, so the caller's request for the same 30.00 would be paid too. So when operators accept a database that may have lost commits, a
+ * gap opens at every provider. To close it, one operator proposes {@value #ACCEPT_GAP} and another approves that through
+ * {@link Resolutions}. A settlement file cannot close it, because one operator uploads those, and one may be missing. Every method is
+ * idempotent. Thread-safe.
  */
 public final class WebhookGaps {
 
-    /** The resolution by which two operators close a gap. */
+    /** The {@code review_resolutions.resolution} by which two operators close a gap. */
     public static final String ACCEPT_GAP = "accept_gap";
 
-    private static final Refused CHANGED = new Refused(
+    private static final Refused GAP_CHANGED = new Refused(
             Obstacle.REVIEW_CHANGED,
             "look again: the gap is closed, has grown, or its proposal is not the one you saw");
 
     private final Transactions transactions;
-    private final OperatorPermissions staff;
+    private final OperatorPermissions permissions;
 
-    public WebhookGaps(Transactions transactions, OperatorPermissions staff) {
+    public WebhookGaps(Transactions transactions, OperatorPermissions permissions) {
         this.transactions = transactions;
-        this.staff = staff;
+        this.permissions = permissions;
     }
 
     /**
      * A period from which webhooks of a provider may be missing.
      *
-     * @param version the database's epoch (its number of adoptions), which a proposal must quote
+     * @param version how often operators have accepted a restored database; a proposal quotes it, so that a further failover voids it
      * @param from null if the start is unknown
      * @param proposal null unless one waits for its approval
      */
@@ -74,7 +75,7 @@ public final class WebhookGaps {
 
     /** As {@link #open()}, in the given transaction. */
     public static List<Gap> open(DSLContext sql) {
-        DatabaseIdentityRecord loss = lastLoss(sql);
+        DatabaseIdentityRecord loss = lastLossOfCommits(sql);
         if (loss == null) {
             return List.of();
         }
@@ -86,15 +87,15 @@ public final class WebhookGaps {
                 .fetch(PAYMENTS.PROVIDER)
                 .stream()
                 .filter(provider -> sql.fetchValue(LostCommits.hasWebhookGap(DSL.val(provider))))
-                .map(provider -> gap(sql, provider, loss))
+                .map(provider -> readGap(sql, provider, loss))
                 .toList();
     }
 
-    private static @Nullable DatabaseIdentityRecord lastLoss(DSLContext sql) {
+    private static @Nullable DatabaseIdentityRecord lastLossOfCommits(DSLContext sql) {
         return sql.fetchOne(DATABASE_IDENTITY, DATABASE_IDENTITY.LOST_UNTIL.isNotNull());
     }
 
-    private static Gap gap(DSLContext sql, String provider, DatabaseIdentityRecord loss) {
+    private static Gap readGap(DSLContext sql, String provider, DatabaseIdentityRecord loss) {
         Proposed waiting = sql.selectFrom(REVIEW_RESOLUTIONS)
                 .where(REVIEW_RESOLUTIONS.CALLER.isNull(), REVIEW_RESOLUTIONS.PROVIDER.eq(provider))
                 .and(REVIEW_RESOLUTIONS.STATUS.eq(Resolutions.WAITING))
@@ -107,15 +108,15 @@ public final class WebhookGaps {
                         row.getProposedBy(),
                         row.getProposedAt()));
         Long closedEpoch = sql.fetchValue(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH, CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider));
-        // If the gap of an earlier failover is still open, the combined gap began at an unknown time before lost_from.
+        // If an earlier failover's gap is still open, the merged gap's start is unknown: only the latest is stored.
         boolean isStartKnown = Objects.requireNonNullElse(closedEpoch, 0L) >= loss.getEpochBeforeLoss();
         return new Gap(
                 provider, loss.getEpoch(), isStartKnown ? loss.getLostFrom() : null, loss.getLostUntil(), waiting);
     }
 
-    /** Proposes to accept the provider's gap for all its payments. If a proposal waits already, the answer names that one. */
-    public ResolutionAnswer propose(String provider, long version, Proposal.Justification grounds, String operator) {
-        if (!staff.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
+    /** Proposes to close the provider's gap for all its payments. If such a proposal already waits for approval, returns its id instead. */
+    public ResolutionAnswer propose(String provider, long version, Proposal.Justification justification, String operator) {
+        if (!permissions.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
             return new Refused(Obstacle.ROLE_MISSING, "deciding needs the role reviewer");
         }
         return transactions.write(sql -> {
@@ -124,7 +125,7 @@ public final class WebhookGaps {
             }
             Gap gap = find(sql, provider);
             if (gap == null || gap.version() != version) {
-                return CHANGED;
+                return GAP_CHANGED;
             }
             if (gap.proposal() != null) {
                 return new AwaitingApproval(gap.proposal().id());
@@ -136,12 +137,12 @@ public final class WebhookGaps {
             row.setStatus(Resolutions.WAITING);
             row.setResolution(ACCEPT_GAP);
             row.setEffect("accept gap " + version + " at " + provider);
-            row.setEvidence(grounds.evidence());
-            row.setReason(grounds.reason());
+            row.setEvidence(justification.evidence());
+            row.setReason(justification.reason());
             row.setProposedBy(operator);
             row.setProposedAt(DatabaseClock.read(sql));
             row.insert();
-            record(sql, row, Kind.PROPOSE_RESOLUTION, operator, grounds.reason());
+            writeAuditLog(sql, row, Kind.PROPOSE_RESOLUTION, operator, justification.reason());
             return new AwaitingApproval(row.getId());
         });
     }
@@ -155,11 +156,11 @@ public final class WebhookGaps {
 
     /** Closes the gap, unless it is closed already or another failover has widened it since the proposal. */
     static ResolutionAnswer approve(
-            DSLContext sql, ProposedResolution proposal, String effect, String approver, OperatorPermissions staff) {
+            DSLContext sql, ProposedResolution proposal, String effect, String approver, OperatorPermissions permissions) {
         ReviewResolutionsRecord row = proposal.row();
         ClosedWebhookGapsRecord closed = lock(sql, row.getProvider());
         row.refresh();
-        Refused refused = proposal.refusalOfApprover(row.getProposedBy(), approver, staff);
+        Refused refused = proposal.refusalOfApprover(row.getProposedBy(), approver, permissions);
         if (refused != null) {
             return refused;
         }
@@ -171,12 +172,12 @@ public final class WebhookGaps {
                 || gap.proposal() == null
                 || gap.proposal().id() != row.getId()
                 || !row.getEffect().equals(effect)) {
-            return CHANGED;
+            return GAP_CHANGED;
         }
         closed.setClosedEpoch(gap.version());
         closed.update();
         proposal.markApplied(approver, DatabaseClock.read(sql));
-        record(sql, row, Kind.APPROVE_RESOLUTION, approver, row.getReason());
+        writeAuditLog(sql, row, Kind.APPROVE_RESOLUTION, approver, row.getReason());
         return new ResolutionAnswer.Applied(row.getId(), false);
     }
 
@@ -186,12 +187,12 @@ public final class WebhookGaps {
         row.refresh();
         if (row.getStatus().equals(Resolutions.WAITING)) {
             proposal.close(Resolutions.REJECTED);
-            record(sql, row, Kind.REJECT_RESOLUTION, operator, reason);
+            writeAuditLog(sql, row, Kind.REJECT_RESOLUTION, operator, reason);
         }
-        return row.getStatus().equals(Resolutions.REJECTED) ? new ResolutionAnswer.Rejected(row.getId()) : CHANGED;
+        return row.getStatus().equals(Resolutions.REJECTED) ? new ResolutionAnswer.Rejected(row.getId()) : GAP_CHANGED;
     }
 
-    private static void record(DSLContext sql, ReviewResolutionsRecord row, Kind kind, String operator, String reason) {
+    private static void writeAuditLog(DSLContext sql, ReviewResolutionsRecord row, Kind kind, String operator, String reason) {
         OperatorActions.record(sql, new Action(operator, kind, null, row.getEffect(), reason, row.getEvidence()));
     }
 

@@ -24,7 +24,7 @@ import org.jooq.Field;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
-/** Finds the refunds and returns in our records that appear in no settlement file of the account. */
+/** Finds the refunds that we have booked (recorded as paid), and their returns, that appear in no settlement file of the account. */
 record AbsentRefunds(Transactions transactions, Content account) {
 
     // How many booked refunds one query checks, so that it ends long before the socket's time-out.
@@ -66,7 +66,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
         return transactions.read(sql -> select(sql, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
     }
 
-    /** The refund with this id and its return, as far as they are absent from the files. */
+    /** The refund with this id if no file has it, and its return (its money coming back) if we recorded one and no file has that. */
     List<Absent> ofRefund(DSLContext sql, String providerRefundId) {
         Table<?> bookings = REFUND_JOBS.join(OUTFLOWS).on(Outflows.IS_BOOKING);
         Condition which = REFUND_JOBS.PROVIDER_REFUND_ID.eq(providerRefundId);
@@ -77,7 +77,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
 
     private List<Absent> select(DSLContext sql, Table<?> bookings, Condition which, boolean isReturn) {
         Field<Instant> bookedAt = isReturn ? OUTFLOWS.REVERSED_AT : OUTFLOWS.BOOKED_AT;
-        Stream<Status> showing = isReturn
+        Stream<Status> matchingStatuses = isReturn
                 ? Stream.of(Status.FAILED, Status.RETURNED)
                 : Stream.of(Status.SUCCEEDED, Status.FAILED, Status.RETURNED);
         return sql.select(
@@ -89,8 +89,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
                 // No file can name a refund that has no id at its provider.
                 .and(OUTFLOWS.REFERENCE.ne(
                         DSL.concat(DSL.inline(ParsedRefund.LOCAL_ID_PREFIX), REFUND_JOBS.PROVIDER_KEY)))
-                // An earlier refund that the caller declared is not expected in any period, because its date is
-                // unverified.
+                // Skip refunds that another system made and the caller only told us of: we cannot verify their dates.
                 .and(OUTFLOWS.SOURCE.ne(Outflow.Source.HISTORY.word()))
                 .and(REFUND_JOBS.PROVIDER.eq(account.provider()))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()))
@@ -101,7 +100,7 @@ record AbsentRefunds(Transactions transactions, Content account) {
                         .where(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
                         .and(SettlementFiles.isStoredFileOf(account))
                         .and(SETTLEMENT_LINES.STATUS.in(
-                                showing.map(Status::word).toList())))
+                                matchingStatuses.map(Status::word).toList())))
                 .orderBy(bookedAt)
                 .fetch(row -> new Absent(row.value1(), row.value2(), isReturn, row.value3()));
     }

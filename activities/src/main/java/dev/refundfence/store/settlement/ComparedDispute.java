@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chargebacks and reversals of one dispute in a settlement file, and how they differ from our records. Pure.
+ * The chargebacks and reversals of one dispute in a settlement file, and how they differ from our record of the dispute's money, its
+ * outflow. Pure.
  *
  * @param linesInFile the dispute's lines in this file, in order; not empty
  * @param linesInAllFiles the dispute's lines in all files of the account, this one included
@@ -30,16 +31,16 @@ record ComparedDispute(
         List<String> providerPaymentIds,
         @Nullable InBooks inBooks) {
 
-    /** Null if the files agree with our records, or the payment is not ours. A dispute's difference always counts as open. */
+    /** How the files differ from our records; null if they agree, or the payment is not ours. Any such difference needs attention. */
     @Nullable
     DifferenceKind difference() {
-        if (isContradicted()) {
+        if (hasConflictingChargebacks()) {
             return DifferenceKind.CHARGEBACK;
         }
         if (outflow == null || inBooks == null) {
             boolean mayBeOurs = linesInAllFiles.stream()
                     .allMatch(line -> line.providerPaymentIds().isEmpty());
-            // Without dates, the reversal may be that of an earlier chargeback in a file that is missing.
+            // Only dates prove a reversal: an undated one may belong to an earlier chargeback in a file never uploaded.
             Instant taken = newestDate(Status.CHARGEBACK);
             Instant back = newestDate(Status.CHARGEBACK_REVERSED);
             boolean isBack = taken != null && back != null && back.isAfter(taken);
@@ -54,7 +55,7 @@ record ComparedDispute(
             return outflow.counts() || isChargedBackAgain() ? DifferenceKind.CHARGEBACK : null;
         }
         if (outflow.isConfirmed()) {
-            boolean isTakenTwice = countEntries(Status.CHARGEBACK) - countEntries(Status.CHARGEBACK_REVERSED) > 1;
+            boolean isTakenTwice = countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED) > 1;
             return isTakenTwice || linesInFile.stream().anyMatch(line -> line.differsFrom(inBooks.amount()))
                     ? DifferenceKind.OTHER_AMOUNT
                     : null;
@@ -63,67 +64,67 @@ record ComparedDispute(
     }
 
     /**
-     * The lines to store as hints. Chargebacks come first, so that a reversal in the same file cannot keep its chargeback from counting.
-     * Lines of unregistered payments are included, because those may be registered later.
+     * The lines to store as unconfirmed reports about the dispute. Chargebacks come first, so that one lowers the payment's balance even if
+     * the same file reverses it. Lines of unregistered payments are included, because those may be registered later.
      */
     List<SettlementLine> evidence() {
-        if (repeatsProvenLoss()) {
+        if (repeatsConfirmedChargeback()) {
             return List.of();
         }
         boolean isDismissed = isSettledAsReversed()
                 && outflow != null
                 && outflow.status().overruled()
-                && !(isContradicted() && hasNewVariant());
+                && !(hasConflictingChargebacks() && hasChargebackUniqueToFile());
         if (isDismissed) {
-            // Keep only the reversal. Operators may have dismissed this loss as a duplicate of one that the caller
-            // reported, and the reversal then questions the caller's loss.
+            // Keep only the reversal. Operators may have dismissed this chargeback as a duplicate of a lost dispute
+            // that the caller reported. Storing the reversal makes operators check whether that money came back too.
             return linesInFile.stream()
                     .filter(line -> !isChargedBack() && line.status() != Status.CHARGEBACK)
                     .toList();
         }
-        // A reversal is dropped if the files together still show the money as gone and the provider never answered.
-        boolean canBeAsked = outflow != null && outflow.status().proven() != null;
+        // Drop a reversal if all files together still show a chargeback and the provider never confirmed this dispute.
+        boolean isKnownToProvider = outflow != null && outflow.status().proven() != null;
         return linesInFile.stream()
-                .filter(line -> canBeAsked || line.status() == Status.CHARGEBACK || !isChargedBack())
+                .filter(line -> isKnownToProvider || line.status() == Status.CHARGEBACK || !isChargedBack())
                 .sorted(Comparator.comparing(SettlementLine::status))
                 .toList();
     }
 
     /** Whether the files only repeat a loss that the provider has confirmed: one chargeback, with the same payment and amount. */
-    private boolean repeatsProvenLoss() {
+    private boolean repeatsConfirmedChargeback() {
         return outflow != null
                 && outflow.isConfirmed()
                 && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED
-                && countEntries(Status.CHARGEBACK) == 1
+                && countDistinctBookings(Status.CHARGEBACK) == 1
                 && linesInAllFiles.stream()
                         .allMatch(line -> line.status() == Status.CHARGEBACK
                                 && line.amount().equals(outflow.amount())
                                 && providerPaymentIds.containsAll(line.providerPaymentIds()));
     }
 
-    /** Whether all files together show that the customer has the money. Dates outrank counts, because a file may be missing. */
+    /** Whether all files together show that the customer has the money. Dates outrank numbers of lines, because a file may be missing. */
     private boolean isChargedBack() {
         Instant taken = newestDate(Status.CHARGEBACK);
         Instant back = newestDate(Status.CHARGEBACK_REVERSED);
         if (taken != null && back != null && !taken.equals(back)) {
             return taken.isAfter(back);
         }
-        return countEntries(Status.CHARGEBACK) > countEntries(Status.CHARGEBACK_REVERSED);
+        return countDistinctBookings(Status.CHARGEBACK) > countDistinctBookings(Status.CHARGEBACK_REVERSED);
     }
 
     /** Whether the files differ about the payment or the amount of a chargeback, and the provider has not said which is right. */
-    private boolean isContradicted() {
+    private boolean hasConflictingChargebacks() {
         long payments = lines(Status.CHARGEBACK)
                 .map(SettlementLine::providerPaymentIds)
                 .distinct()
                 .count();
         return (payments > 1
-                        || chargebackVariants(linesInAllFiles).distinct().count() > countEntries(Status.CHARGEBACK))
+                        || chargebackVariants(linesInAllFiles).distinct().count() > countDistinctBookings(Status.CHARGEBACK))
                 && (outflow == null || outflow.status().proven() == null);
     }
 
-    /** Whether this file has a chargeback line whose entry, amount or payment appears in no other file. */
-    private boolean hasNewVariant() {
+    /** Whether this file has a chargeback whose combination of the provider's booking id, amount and payment is in no other file. */
+    private boolean hasChargebackUniqueToFile() {
         List<String> own = chargebackVariants(linesInFile).toList();
         List<String> all = chargebackVariants(linesInAllFiles).toList();
         return own.stream()
@@ -138,14 +139,16 @@ record ComparedDispute(
 
     /** Whether the files show a second chargeback, and the customer still has its money or a part of it. */
     private boolean isChargedBackAgain() {
-        return countEntries(Status.CHARGEBACK) > 1
+        return countDistinctBookings(Status.CHARGEBACK) > 1
                 && (isChargedBack() || sum(Status.CHARGEBACK) > sum(Status.CHARGEBACK_REVERSED));
     }
 
-    /** Whether the booked amount is what the files show as still gone, such as 30.00 after 50.00 charged back and 20.00 reversed. */
+    /**
+     * Whether our recorded amount equals the files' chargebacks minus reversals, such as 30.00 for 50.00 charged back and 20.00 reversed.
+     */
     private boolean matchesNetChargeback(Money booked) {
         long back = sum(Status.CHARGEBACK_REVERSED);
-        long unreversed = countEntries(Status.CHARGEBACK) - countEntries(Status.CHARGEBACK_REVERSED);
+        long unreversed = countDistinctBookings(Status.CHARGEBACK) - countDistinctBookings(Status.CHARGEBACK_REVERSED);
         return (unreversed == 0 || (unreversed == 1 && back > 0))
                 && sum(Status.CHARGEBACK) - back == booked.minor()
                 && linesInAllFiles.stream()
@@ -159,7 +162,10 @@ record ComparedDispute(
         return dates.isEmpty() || dates.contains(null) ? null : Collections.max(dates);
     }
 
-    /** The sum of the lines with this status, in minor units. An entry that several files repeat counts once. */
+    /**
+     * The sum of the lines with this status, in minor units. Lines with the same booking id and amount, as in overlapping files, count
+     * once.
+     */
     private long sum(Status status) {
         return lines(status)
                 .map(line -> Map.entry(line.bookingId(), line.amount()))
@@ -168,7 +174,7 @@ record ComparedDispute(
                 .sum();
     }
 
-    private long countEntries(Status status) {
+    private long countDistinctBookings(Status status) {
         return lines(status).map(SettlementLine::bookingId).distinct().count();
     }
 
@@ -176,7 +182,9 @@ record ComparedDispute(
         return linesInAllFiles.stream().filter(other -> other.status() == status);
     }
 
-    /** Whether the provider or two operators have said that we keep the money, and the files show no second chargeback against that. */
+    /**
+     * Whether the provider or two operators have said that the merchant keeps the money, and no second chargeback in the files denies it.
+     */
     private boolean isSettledAsReversed() {
         return outflow != null
                 && !outflow.counts()

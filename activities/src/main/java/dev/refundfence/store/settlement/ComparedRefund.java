@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One refund of a settlement file, and how it differs from our records. Pure.
+ * One refund of a settlement file, and how it differs from our records. To book a refund is to record it as paid. Pure.
  *
  * @param linesInFile the refund's lines in this file, in order; not empty
  * @param linesInAllFiles the refund's lines in all files of the account, this one included
  * @param recorded the refund in our records; null if they do not have it
- * @param countingOutflow the outflow with the refund's id; null unless it lowers a payment's balance
+ * @param countingOutflow our record of the money paid under this refund id; null unless it lowers a payment's balance
  */
 record ComparedRefund(
         List<SettlementLine> linesInFile,
@@ -28,7 +28,7 @@ record ComparedRefund(
             return DifferenceKind.TWICE;
         }
         if (recorded == null) {
-            // A return whose payout is in no file still moved money that our records do not know.
+            // A line says that the refund came back, but no file shows it paid. We know of neither, so report it.
             boolean isOnlyReturn = has(linesInAllFiles, Status.RETURNED) && !has(linesInAllFiles, Status.SUCCEEDED);
             return isOnlyReturn ? DifferenceKind.NOT_IN_BOOKS : differenceWithoutBooking();
         }
@@ -37,19 +37,19 @@ record ComparedRefund(
             if (countingOutflow == null
                     && has(linesInAllFiles, Status.SUCCEEDED)
                     && has(linesInAllFiles, Status.RETURNED)) {
-                return unlessAmountDiffers(DifferenceKind.CAME_BACK);
+                return amountDifferenceOr(DifferenceKind.CAME_BACK);
             }
             return movedNothing() ? null : DifferenceKind.TWICE;
         }
         return switch (recorded.inBooks().state()) {
-            case "succeeded" -> isUndone(linesInAllFiles) ? DifferenceKind.CAME_BACK : unlessAmountDiffers(null);
-            case "returned" -> unlessAmountDiffers(isUndone(linesInFile) ? DifferenceKind.CAME_BACK : null);
+            case "succeeded" -> showsFailureOrReturn(linesInAllFiles) ? DifferenceKind.CAME_BACK : amountDifferenceOr(null);
+            case "returned" -> amountDifferenceOr(showsFailureOrReturn(linesInFile) ? DifferenceKind.CAME_BACK : null);
             case "failed", "cancelled" -> differenceWithoutBooking();
             default -> DifferenceKind.NOT_BOOKED_YET;
         };
     }
 
-    /** Whether there is a difference that needs attention. A returned refund needs none once our records no longer count it. */
+    /** Whether there is a difference that needs attention. A returned refund needs none once it no longer lowers the payment's balance. */
     boolean isOpen() {
         DifferenceKind difference = difference();
         return difference == DifferenceKind.CAME_BACK ? countingOutflow != null : difference != null;
@@ -63,19 +63,20 @@ record ComparedRefund(
     }
 
     /**
-     * The lines to store as evidence, payouts first. A payout that our records lack is included even if another line reverses it: any
-     * reviewer can edit a file, so only a look-up at the provider may show that the money came back.
+     * The lines to store as reports about the refund, "succeeded" first. A paid line that our records lack is included even if another line
+     * reverses it: an operator can edit a file before uploading it, so only the provider itself may show that the money came back.
      */
     List<SettlementLine> evidence() {
         DifferenceKind difference = difference();
         if (difference == null) {
-            // Store an agreeing line if the id is unproven: operators may have booked it on another payment than the
-            // line's.
+            // Store even an agreeing line if the provider has not confirmed this refund id: operators may have booked
+            // it on another payment than the line names.
             boolean isUnproven =
                     countingOutflow != null && countingOutflow.status().proven() == null;
-            // Also if only our records show a return. The file may be older, or the provider has paid after all.
+            // Also store it if only our records show a return. The file may predate that, or the provider paid after
+            // all.
             boolean lacksReturn =
-                    recorded != null && recorded.inBooks().state().equals("returned") && !isUndone(linesInAllFiles);
+                    recorded != null && recorded.inBooks().state().equals("returned") && !showsFailureOrReturn(linesInAllFiles);
             return linesInFile.stream()
                     .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
                     .toList();
@@ -90,12 +91,14 @@ record ComparedRefund(
                 .toList();
     }
 
-    /** The line that a statement shows: one with another amount, else the first. */
+    /** The line to show operators for this refund: the first whose amount differs from the expected one, or else the very first. */
     SettlementLine lineToShow() {
         return linesInFile.stream().filter(this::hasOtherAmount).findFirst().orElse(linesInFile.getFirst());
     }
 
-    /** Whether the files have different entries with this status. The same entry in overlapping files or reports is no repetition. */
+    /**
+     * Whether the files have this status under several of the provider's booking ids. Overlapping files repeat one id, which is harmless.
+     */
     private boolean isRepeated(Status status) {
         return has(linesInFile, status)
                 && linesInAllFiles.stream()
@@ -107,13 +110,13 @@ record ComparedRefund(
                         > 1;
     }
 
-    /** The difference for a refund that we have not booked. A line "failed" contradicts a payout, but does not undo it. */
+    /** The difference for a refund that we have not booked. If one line says "succeeded", another that says "failed" does not cancel it. */
     private @Nullable DifferenceKind differenceWithoutBooking() {
         if (movedNothing()) {
             return null;
         }
         return has(linesInAllFiles, Status.RETURNED)
-                ? unlessAmountDiffers(DifferenceKind.CAME_BACK)
+                ? amountDifferenceOr(DifferenceKind.CAME_BACK)
                 : DifferenceKind.NOT_IN_BOOKS;
     }
 
@@ -121,7 +124,7 @@ record ComparedRefund(
         return linesInAllFiles.stream().allMatch(line -> line.status() == Status.FAILED);
     }
 
-    private @Nullable DifferenceKind unlessAmountDiffers(@Nullable DifferenceKind otherwise) {
+    private @Nullable DifferenceKind amountDifferenceOr(@Nullable DifferenceKind otherwise) {
         return linesInFile.stream().anyMatch(this::hasOtherAmount) ? DifferenceKind.OTHER_AMOUNT : otherwise;
     }
 
@@ -139,7 +142,7 @@ record ComparedRefund(
         return lines.stream().anyMatch(line -> line.status() == status);
     }
 
-    private static boolean isUndone(List<SettlementLine> lines) {
+    private static boolean showsFailureOrReturn(List<SettlementLine> lines) {
         return has(lines, Status.RETURNED) || has(lines, Status.FAILED);
     }
 }

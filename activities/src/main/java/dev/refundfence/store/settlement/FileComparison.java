@@ -30,7 +30,9 @@ record FileComparison(Transactions transactions, SettlementFile file) {
     /** Compared refunds and disputes. They are kept apart, even if a refund and a dispute have the same id. */
     record Chunk(List<ComparedRefund> refunds, List<ComparedDispute> disputes) {
 
-        /** Keeps those whose first line is among these line numbers, so that a refund with lines in several chunks is handled once. */
+        /**
+         * Keeps the refunds and disputes whose first line has one of these numbers, so that one that spans several chunks is handled once.
+         */
         Chunk beginningAt(Set<Long> lines) {
             Predicate<List<SettlementLine>> within =
                     here -> lines.contains(here.getFirst().line());
@@ -79,32 +81,32 @@ record FileComparison(Transactions transactions, SettlementFile file) {
                 .and(SettlementFiles.isStoredFileOf(file.content()))
                 .orderBy(SETTLEMENT_LINES.LINE)
                 .fetch();
-        List<SettlementLine> all = rows.map(FileComparison::line);
+        List<SettlementLine> all = rows.map(FileComparison::toLine);
         List<SettlementLine> here = rows.stream()
                 .filter(row -> row.get(SETTLEMENT_LINES.FILE_ID) == file.id())
-                .map(FileComparison::line)
+                .map(FileComparison::toLine)
                 .toList();
-        RecordMatcher books =
+        RecordMatcher matcher =
                 new RecordMatcher(sql, file.content().provider(), file.content().account());
         return new Chunk(
-                refunds(books, byId(here, false), byId(all, false)),
-                disputes(books, byId(here, true), byId(all, true)));
+                compareRefunds(matcher, groupByProviderId(here, false), groupByProviderId(all, false)),
+                compareDisputes(matcher, groupByProviderId(here, true), groupByProviderId(all, true)));
     }
 
-    private static Map<String, List<SettlementLine>> byId(List<SettlementLine> lines, boolean ofDisputes) {
+    private static Map<String, List<SettlementLine>> groupByProviderId(List<SettlementLine> lines, boolean ofDisputes) {
         return lines.stream()
                 .filter(line -> line.status().isDispute() == ofDisputes)
                 .collect(Collectors.groupingBy(
                         SettlementLine::providerRefundId, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static List<ComparedRefund> refunds(
-            RecordMatcher books,
+    private static List<ComparedRefund> compareRefunds(
+            RecordMatcher matcher,
             Map<String, List<SettlementLine>> inFile,
             Map<String, List<SettlementLine>> everywhere) {
-        Map<String, RecordMatcher.Refund> found = books.findRefunds(
+        Map<String, RecordMatcher.Refund> found = matcher.findRefunds(
                 everywhere.values().stream().flatMap(List::stream).toList());
-        Map<String, OutflowsRecord> outflows = books.outflows(Outflow.Kind.REFUND, inFile.keySet());
+        Map<String, OutflowsRecord> outflows = matcher.outflows(Outflow.Kind.REFUND, inFile.keySet());
         List<ComparedRefund> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
@@ -118,11 +120,11 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         return compared;
     }
 
-    private static List<ComparedDispute> disputes(
-            RecordMatcher books,
+    private static List<ComparedDispute> compareDisputes(
+            RecordMatcher matcher,
             Map<String, List<SettlementLine>> inFile,
             Map<String, List<SettlementLine>> everywhere) {
-        Map<String, OutflowsRecord> outflows = books.outflows(Outflow.Kind.DISPUTE, inFile.keySet());
+        Map<String, OutflowsRecord> outflows = matcher.outflows(Outflow.Kind.DISPUTE, inFile.keySet());
         List<ComparedDispute> compared = new ArrayList<>();
         inFile.forEach((id, here) -> {
             OutflowsRecord row = outflows.get(id);
@@ -139,7 +141,7 @@ record FileComparison(Transactions transactions, SettlementFile file) {
         return compared;
     }
 
-    private static SettlementLine line(Record row) {
+    private static SettlementLine toLine(Record row) {
         String payments = row.get(SETTLEMENT_LINES.PROVIDER_PAYMENT_IDS);
         return new SettlementLine(
                 row.get(SETTLEMENT_LINES.LINE),

@@ -26,25 +26,26 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the refunds and outflows in our records that match settlement lines of one account. The queries force their index, because several
- * indexes begin with provider and account, and the server only estimates which is best for a long IN list.
+ * Finds what matches one account's settlement lines in our records: our own refunds, and outflows (any money given back, including refunds
+ * made elsewhere and chargebacks). The queries force their index, because several indexes begin with provider and account, and the server
+ * only estimates which is best for a long IN list.
  */
 record RecordMatcher(DSLContext sql, String provider, String account) {
 
     /**
      * A refund in our records.
      *
-     * @param inBooks the refund as a statement shows it. Its state is as in {@code refund_jobs}, or {@code reported} for an unconfirmed
-     *     outside refund. Its amount is the booked one, or else the requested one
+     * @param inBooks the refund for display. Its state is as in {@code refund_jobs}, or {@code reported} for an unconfirmed refund made
+     *     elsewhere. Its amount is the paid one, or else the requested one
      * @param providerRefundId null while it is unknown
-     * @param bookedAt null unless it was booked
+     * @param bookedAt when we recorded it as paid; null if we have not
      */
     record Refund(
             InBooks inBooks,
             @Nullable String providerRefundId,
             @Nullable Instant bookedAt) {}
 
-    /** Selects a row of {@code refund_jobs} as a statement shows it, with the requested amount where the booked amount is null. */
+    /** Selects a row of {@code refund_jobs} for display, with the amount that was paid, or the requested one where that is null. */
     static SelectField<InBooks> selectInBooks(Field<Long> bookedMinor, Field<String> bookedCurrency) {
         return DSL.row(
                         REFUND_JOBS.CALLER,
@@ -57,7 +58,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
                         new InBooks(caller, key, paymentId, state, new Money(minor, currency)));
     }
 
-    /** Our refunds for these lines, by the line's refund id. They are matched by that id, else by our provider key, else by an outflow. */
+    /** Our refunds, keyed by the line's refund id. They are matched by that id, else by our idempotency key, else through an outflow. */
     Map<String, Refund> findRefunds(List<SettlementLine> lines) {
         Map<String, Refund> found = findRefundsBy(
                 REFUND_JOBS.PROVIDER_REFUND_ID,
@@ -91,13 +92,14 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
         lines.forEach(line -> amounts.put(line.providerRefundId(), line.amount()));
         Table<?> outflows = OUTFLOWS.forceIndex("uk_outflows_once");
         Condition refunds = Outflows.ofAccount(provider, account, Outflow.Kind.REFUND);
-        // refund_jobs has the provider's id only once the refund is booked or pending, but its outflow may have it
+        // refund_jobs gets the provider's id only once the refund is paid or pending. Its outflow may have the id
         // earlier.
         Map<String, Refund> found = findRefundsBy(
                 OUTFLOWS.REFERENCE,
                 outflows.straightJoin(REFUND_JOBS).on(REFUND_JOBS.ID.eq(OUTFLOWS.JOB_ID), refunds),
                 amounts.keySet());
-        // Skip an outflow that never counted and has no proof: only the line of a failed refund has created it.
+        // Add refunds made elsewhere. Skip an outflow that never lowered the balance and that the provider never
+        // confirmed: only a file's line about a failed refund has created it.
         outflows(Outflow.Kind.REFUND, amounts.keySet()).values().stream()
                 .filter(row -> row.getCaller() != null && (row.getCountedAt() != null || row.getProven() != null))
                 .forEach(row -> found.putIfAbsent(
@@ -117,7 +119,7 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
                 .intoMap(OUTFLOWS.REFERENCE);
     }
 
-    /** An outflow of a registered payment, shown as a refund that was made outside. {@code inFile} stands in for an unknown amount. */
+    /** Presents a registered payment's outflow as a refund that we did not send. {@code inFile} is used if the outflow has no amount. */
     static Refund toOutsideRefund(OutflowsRecord row, Money inFile) {
         Outflow outflow = Outflows.toOutflow(row);
         String state = outflow.isConfirmed() ? "succeeded" : outflow.counts() ? row.getState() : "failed";

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * An uploaded settlement file.
  *
  * @param id the same whenever the same bytes are uploaded for the same account
- * @param content what the file is
+ * @param content the file's account, name, digest and period
  * @param uploadedBy the operator who uploaded it first
  * @param uploadedAt when, by the database's clock
  * @param state {@link #STORING}, {@link #INTERRUPTED}, {@link #COMPARING} or {@link #DONE}
@@ -22,10 +22,10 @@ public record SettlementFile(
     /** Storing has stopped, and no comparison uses the file's lines. Uploading the file again resumes it. */
     public static final String INTERRUPTED = "interrupted";
 
-    /** All lines are stored. Those that differ from our records are being stored as evidence. */
+    /** All lines are stored. Those that differ from our records are being recorded as reports, to be checked with the provider. */
     public static final String COMPARING = "comparing";
 
-    /** The comparison has finished, and the file has a statement. */
+    /** The comparison has finished, and its totals and differences ({@link Statement}) can be shown. */
     public static final String DONE = "done";
 
     /**

@@ -31,7 +31,7 @@ public final class SettlementFiles {
     public static final int CHUNK_SIZE = 1_000;
 
     // A file without progress for this long counts as interrupted. One chunk of lines takes a few seconds at most.
-    private static final Duration STOPPED_AFTER = Duration.ofMinutes(1);
+    private static final Duration INTERRUPTED_AFTER = Duration.ofMinutes(1);
 
     private final Transactions transactions;
     private final EvidenceInbox inbox;
@@ -102,19 +102,19 @@ public final class SettlementFiles {
         return first(DSL.and(
                 SETTLEMENT_FILES.STORED_AT.isNotNull(),
                 SETTLEMENT_FILES.COMPARED_AT.isNull(),
-                SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.nowPlus(STOPPED_AFTER.negated()))));
+                SETTLEMENT_FILES.PROGRESS_AT.lt(DatabaseClock.nowPlus(INTERRUPTED_AFTER.negated()))));
     }
 
     /** Whether our records of this account have one of the lines' refunds or payments. At most {@link #CHUNK_SIZE} lines. */
     public boolean knowsAny(String provider, String account, List<SettlementLine> lines) {
         return transactions.read(sql -> {
-            RecordMatcher books = new RecordMatcher(sql, provider, account);
-            return !books.findRefunds(lines).isEmpty() || books.hasRegisteredPayment(lines);
+            RecordMatcher matcher = new RecordMatcher(sql, provider, account);
+            return !matcher.findRefunds(lines).isEmpty() || matcher.hasRegisteredPayment(lines);
         });
     }
 
-    /** Stores 1 to {@link #CHUNK_SIZE} lines. {@code before}: how many refund lines of the file precede them. */
-    public void addLines(long fileId, long before, List<SettlementLine> lines) {
+    /** Stores 1 to {@link #CHUNK_SIZE} lines. {@code precedingLines}: how many refund lines of the file precede them. */
+    public void addLines(long fileId, long precedingLines, List<SettlementLine> lines) {
         List<@Nullable Object> values = new ArrayList<>();
         for (SettlementLine line : lines) {
             Collections.addAll(
@@ -136,7 +136,7 @@ public final class SettlementFiles {
                 + String.join(", ", Collections.nCopies(lines.size(), "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"));
         transactions.write(sql -> {
             PlainSql.execute(sql, text, values.toArray());
-            return recordProgress(sql, fileId, before + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
+            return recordProgress(sql, fileId, precedingLines + lines.size(), SETTLEMENT_FILES.STORED_AT.isNull());
         });
     }
 
@@ -162,8 +162,8 @@ public final class SettlementFiles {
     }
 
     /**
-     * Stores the lines of a stored file that differ from our records as evidence. A line that agrees causes no write and no
-     * look-up.
+     * Records those lines of a stored file that differ from our records as reports, to be checked with the provider. A line that agrees
+     * with what the provider has confirmed causes no write and no call.
      */
     public void compare(SettlementFile file) {
         Content account = file.content();
@@ -217,7 +217,7 @@ public final class SettlementFiles {
     }
 
     private static List<SettlementFile> select(DSLContext sql, Condition condition, int limit) {
-        Instant stoppedBefore = DatabaseClock.read(sql).minus(STOPPED_AFTER);
+        Instant stoppedBefore = DatabaseClock.read(sql).minus(INTERRUPTED_AFTER);
         return sql.select(SETTLEMENT_FILES.fields())
                 .select(SETTLEMENT_FILES.PROVIDER_ACCOUNT.as("account"))
                 .from(SETTLEMENT_FILES)

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A settlement file compared with our records as they are at {@code madeAt}. Times are by the database's clock.
  *
- * @param since refunds that were booked from this time on are expected in a file
+ * @param since refunds that we booked (recorded as paid) from this time on are expected in a file
  * @param until the end of the period that begins with {@code since}
- * @param open how many differences need a person or a look-up; the day is closed at zero
+ * @param open how many differences still need an operator or an answer from the provider; at zero the file is reconciled
  * @param totals by currency, in alphabetical order
  * @param counts of each kind of difference that occurs, the most urgent first
  * @param differences the most urgent kind first; of a very long list only a part, see {@link Count#notListed}
  * @param refundsBeforeSince refunds of the file that were left out, because they are older than the {@code since} asked for
- * @param bookedAfterLastRow our refunds that were booked within the delay after {@code until} and are in no file; many of them suggest that
- *     the file is cut off
+ * @param bookedAfterLastRow our refunds that were booked shortly after {@code until} (within the provider's reporting delay) and are in no
+ *     file; many of them suggest that the file is cut off
  * @param amountsNotCompared refunds that the file has only in another currency than our records
  */
 public record Statement(
@@ -43,8 +43,8 @@ public record Statement(
     }
 
     /**
-     * The sums of one currency. The sums "in books" have our booked refunds that the file names, and those of the file's period that no
-     * file names. {@code carriedOver} are refunds from before that period that no file names; they are in no other sum.
+     * The sums of one currency. "In books" means in our records: the refunds recorded as paid that the file names, plus those of the file's
+     * period that no file names. {@code carriedOver} are refunds from before that period that no file names; they are in no other sum.
      */
     public record Total(
             String currency,

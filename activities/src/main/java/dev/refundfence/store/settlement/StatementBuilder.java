@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up a statement in bounded memory. Not thread-safe. */
+/** Collects the totals and differences of a settlement file's comparison with our records, in bounded memory. Not thread-safe. */
 final class StatementBuilder {
 
     /** For each kind of difference, up to this many open ones and this many closed ones are listed. The rest are only counted. */
@@ -31,15 +31,15 @@ final class StatementBuilder {
         CARRIED_OVER
     }
 
-    private static final class Kind {
+    private static final class DifferenceTally {
         final List<Difference> open = new ArrayList<>();
-        final List<Difference> others = new ArrayList<>();
+        final List<Difference> closed = new ArrayList<>();
         long count;
         long openCount;
     }
 
     private final Map<String, Map<Column, Sum>> sums = new TreeMap<>();
-    private final Map<DifferenceKind, Kind> kinds = new EnumMap<>(DifferenceKind.class);
+    private final Map<DifferenceKind, DifferenceTally> kinds = new EnumMap<>(DifferenceKind.class);
     private long refundsBeforeSince;
     private long amountsNotCompared;
     private long bookedAfterLastRow;
@@ -78,10 +78,10 @@ final class StatementBuilder {
     }
 
     void add(Difference difference) {
-        Kind kind = kinds.computeIfAbsent(Worded.parse(DifferenceKind.class, difference.name()), first -> new Kind());
+        DifferenceTally kind = kinds.computeIfAbsent(Worded.parse(DifferenceKind.class, difference.name()), first -> new DifferenceTally());
         kind.count++;
         kind.openCount += difference.open() ? 1 : 0;
-        List<Difference> listed = difference.open() ? kind.open : kind.others;
+        List<Difference> listed = difference.open() ? kind.open : kind.closed;
         if (listed.size() < MAX_LISTED) {
             listed.add(difference);
         }
@@ -95,7 +95,7 @@ final class StatementBuilder {
         refundsBeforeSince++;
     }
 
-    /** When the oldest of the file's refunds was booked in our records; null if none was. */
+    /** The earliest time at which we recorded one of the file's refunds as paid; null if we recorded none. */
     @Nullable
     Instant firstBooking() {
         return firstBooking;
@@ -113,10 +113,10 @@ final class StatementBuilder {
         List<Count> counts = new ArrayList<>();
         List<Difference> differences = new ArrayList<>();
         kinds.forEach((name, kind) -> {
-            long notListed = kind.count - kind.open.size() - kind.others.size();
+            long notListed = kind.count - kind.open.size() - kind.closed.size();
             counts.add(new Count(name.word(), name.title(), name.advice(), kind.count, kind.openCount, notListed));
             differences.addAll(kind.open);
-            differences.addAll(kind.others);
+            differences.addAll(kind.closed);
         });
         long open = counts.stream().mapToLong(Count::open).sum();
         return new Statement(

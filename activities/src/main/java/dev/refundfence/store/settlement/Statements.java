@@ -31,12 +31,12 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the statement of a stored file, and records explanations of its differences. A statement is never stored: it is
- * read in many short transactions, and takes time in proportion to the file and the period. Thread-safe.
+ * Builds statements, which compare a settlement file with our records, and stores operators' explanations of the differences. A statement
+ * is never stored: it is read in many short transactions, and takes time in proportion to the file and the period. Thread-safe.
  */
 public final class Statements {
 
-    // How far before a file's period we look for refunds that no file has. Over a month, because payouts may be
+    // How far before a file's period we look for refunds that no file has. Over a month, as providers may settle
     // monthly.
     private static final Duration CARRY_OVER_PERIOD = Duration.ofDays(35);
 
@@ -51,49 +51,49 @@ public final class Statements {
     /**
      * Compares the file with our records as they are now.
      *
-     * @param delay how long after its booking a refund may be absent from all files before it is "missing"
+     * @param delay how long after we recorded it as paid a refund may be absent from all files before it is "missing"
      * @param since leaves out what is older, in the file and in our records; null for the file's own period, extended back over the
      *     account's earlier files
      */
     public Statement build(SettlementFile file, Duration delay, @Nullable Instant since) {
         Instant now = transactions.read(DatabaseClock::read);
-        StatementBuilder tally = new StatementBuilder();
+        StatementBuilder builder = new StatementBuilder();
         new FileComparison(transactions, file).forEachChunk((batch, linesDone) -> {
             List<Difference> found = new ArrayList<>();
             for (ComparedRefund refund : batch.refunds()) {
                 if (isBefore(refund.linesInFile(), since)) {
-                    tally.addBeforeSince();
+                    builder.addBeforeSince();
                 } else {
-                    tally.add(refund);
-                    difference(refund).forEach(found::add);
+                    builder.add(refund);
+                    toDifference(refund).forEach(found::add);
                 }
             }
             batch.disputes().stream()
                     .filter(dispute -> !isBefore(dispute.linesInFile(), since))
-                    .flatMap(Statements::difference)
+                    .flatMap(Statements::toDifference)
                     .forEach(found::add);
-            withExplanations(file.content(), found).forEach(tally::add);
+            withExplanations(file.content(), found).forEach(builder::add);
         });
-        Instant periodStart = since == null ? periodFrom(file, tally.firstBooking()) : since;
+        Instant periodStart = since == null ? periodFrom(file, builder.firstBooking()) : since;
         Instant from = since == null ? carryOverStart(file, periodStart) : since;
         Consumer<List<Absent>> add = found -> {
-            found.forEach(refund -> add(tally, refund, periodStart));
+            found.forEach(refund -> addToTotals(builder, refund, periodStart));
             withExplanations(
                             file.content(),
                             found.stream()
-                                    .map(refund -> difference(refund, now.minus(delay)))
+                                    .map(refund -> toDifference(refund, now.minus(delay)))
                                     .toList())
-                    .forEach(tally::add);
+                    .forEach(builder::add);
         };
-        AbsentRefunds absent = absent(file);
+        AbsentRefunds absent = absentRefunds(file);
         Instant until = periodUntil(file, now);
         absent.forEachChunk(from, until, add);
         add.accept(absent.returns(from, until));
         if (file.content().periodUntil() != null) {
             absent.forEachChunk(
-                    until.plus(1, ChronoUnit.MICROS), until.plus(delay), later -> tally.addAfterLastRow(later.size()));
+                    until.plus(1, ChronoUnit.MICROS), until.plus(delay), later -> builder.addAfterLastRow(later.size()));
         }
-        return tally.build(file, now, from, until);
+        return builder.build(file, now, from, until);
     }
 
     private static boolean isBefore(List<SettlementLine> lines, @Nullable Instant since) {
@@ -103,15 +103,15 @@ public final class Statements {
                                 line.bookedAt() != null && line.bookedAt().isBefore(since));
     }
 
-    private static void add(StatementBuilder tally, Absent refund, Instant periodFrom) {
+    private static void addToTotals(StatementBuilder builder, Absent refund, Instant periodFrom) {
         if (!refund.bookedAt().isBefore(periodFrom)) {
-            tally.add(
+            builder.add(
                     refund.isReturn()
                             ? StatementBuilder.Column.CAME_BACK_IN_BOOKS
                             : StatementBuilder.Column.REFUNDED_IN_BOOKS,
                     refund.inBooks().amount());
         } else if (!refund.isReturn()) {
-            tally.add(StatementBuilder.Column.CARRIED_OVER, refund.inBooks().amount());
+            builder.add(StatementBuilder.Column.CARRIED_OVER, refund.inBooks().amount());
         }
     }
 
@@ -135,10 +135,10 @@ public final class Statements {
             FileComparison.Chunk inFile =
                     new FileComparison(transactions, file).compare(sql, List.of(providerRefundId));
             Optional<Difference> seen = Stream.of(
-                            inFile.refunds().stream().flatMap(Statements::difference),
-                            inFile.disputes().stream().flatMap(Statements::difference),
-                            absent(file).ofRefund(sql, providerRefundId).stream()
-                                    .map(refund -> difference(refund, dueBefore)))
+                            inFile.refunds().stream().flatMap(Statements::toDifference),
+                            inFile.disputes().stream().flatMap(Statements::toDifference),
+                            absentRefunds(file).ofRefund(sql, providerRefundId).stream()
+                                    .map(refund -> toDifference(refund, dueBefore)))
                     .flatMap(differences -> differences)
                     .filter(difference ->
                             difference.open() && difference.digest().equals(digest))
@@ -170,7 +170,7 @@ public final class Statements {
         });
     }
 
-    /** Dismisses the refund's orphans too, so that operators need not explain the same refund twice. */
+    /** Also dismisses the provider's unmatched reports of this refund, so that operators need not explain the same refund twice. */
     private static void dismissOrphans(
             DSLContext sql, Content account, String providerRefundId, String operator, String reason) {
         List<Long> ids = sql.select(PROVIDER_OBSERVATIONS.ID)
@@ -182,11 +182,11 @@ public final class Statements {
         Orphans.dismiss(sql, ids, operator, reason);
     }
 
-    private AbsentRefunds absent(SettlementFile file) {
+    private AbsentRefunds absentRefunds(SettlementFile file) {
         return new AbsentRefunds(transactions, file.content());
     }
 
-    /** The end of the compared period. For an empty file it is now: all empty reports have the same bytes, and so share one stored file. */
+    /** The end of the compared period. For an empty file it is now, because all empty files share the first one's row and upload time. */
     private static Instant periodUntil(SettlementFile file, Instant now) {
         return Objects.requireNonNullElse(
                 file.content().periodUntil(), file.content().refundLines() == 0 ? now : file.uploadedAt());
@@ -209,23 +209,23 @@ public final class Statements {
                 List.of(periodStart.minus(CARRY_OVER_PERIOD), Collections.min(List.of(periodStart, firstFile))));
     }
 
-    private static Stream<Difference> difference(ComparedRefund refund) {
+    private static Stream<Difference> toDifference(ComparedRefund refund) {
         DifferenceKind kind = refund.difference();
         RecordMatcher.Refund books = refund.recorded();
         InBooks inBooks = books == null ? null : books.inBooks();
         return kind == null
                 ? Stream.empty()
-                : Stream.of(difference(kind, refund.isOpen(), refund.lineToShow(), refund.linesInAllFiles(), inBooks));
+                : Stream.of(toDifference(kind, refund.isOpen(), refund.lineToShow(), refund.linesInAllFiles(), inBooks));
     }
 
-    private static Stream<Difference> difference(ComparedDispute dispute) {
+    private static Stream<Difference> toDifference(ComparedDispute dispute) {
         return Stream.ofNullable(dispute.difference())
-                .map(kind -> difference(
+                .map(kind -> toDifference(
                         kind, true, dispute.linesInFile().getFirst(), dispute.linesInAllFiles(), dispute.inBooks()));
     }
 
     /** The digest covers the lines of all files, so an explanation of this difference holds in every file's statement. */
-    private static Difference difference(
+    private static Difference toDifference(
             DifferenceKind kind,
             boolean open,
             SettlementLine shown,
@@ -250,7 +250,7 @@ public final class Statements {
                 null);
     }
 
-    private static Difference difference(Absent refund, Instant dueBefore) {
+    private static Difference toDifference(Absent refund, Instant dueBefore) {
         boolean isDue = !refund.bookedAt().isAfter(dueBefore);
         DifferenceKind kind = isDue ? DifferenceKind.MISSING : DifferenceKind.NOT_YET;
         return new Difference(
